@@ -132,6 +132,7 @@ export const MESSAGE_SEPARATORS = {
   semicolon: '; ',
   colon: ': ',
   sentence: '. ',
+  space: ' ',
   line: '\n',
 } as const;
 export type MessageSeparator = keyof typeof MESSAGE_SEPARATORS;

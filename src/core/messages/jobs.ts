@@ -20,14 +20,12 @@ export const jobMessages = defineMessages('job', {
   sourceInTarget:
     'the source {source} is inside the target {target}, where the job would delete znodes. Select another target',
   changedAfterPreview: '{path} changed after the preview. Review the differences again',
-  multiRefused: 'the server did not apply the selection: {cause}',
+  multiRefused: 'the server did not apply the transaction: {cause}',
   selectionLost: 'cannot run the job, because its selection of znodes is missing. Review the differences again',
   countersHidden:
     'cannot keep the sequence counters, because ClickHouse Keeper does not report them. To migrate from ZooKeeper, use clickhouse-keeper-converter',
   tooManyCounterSteps:
     'the sequence counter or version of {paths} would be too low for its application, so that numbers would repeat. Keeping it means advancing it {steps} times, which exceeds the limit of {limit}',
-  tableVersionsUnequal:
-    "the overwrite would leave the version of {path} unequal to the metadata_version of the table's replicas, so that ClickHouse cannot alter the table. If that version is too low, --keep-counters raises it. Otherwise it cannot be repaired, and only --yes overwrites it",
   countersNotKept:
     'the source was not deleted, because {n} sequence {n|counter|counters} could not be advanced in the target. Fix the listed failures and resume the job, or move without keeping the counters',
   serverHeap:
@@ -59,10 +57,6 @@ export const jobMessages = defineMessages('job', {
     'the exclusion {pattern} matches no znode, but nearly matches {path}. Patterns are case-sensitive and relative to the root of the subtree. To exclude that znode, use {path}',
   importWithoutVersions:
     'this source has no znode versions, so it cannot show which znodes have changed since the export. Preview the differences, and then overwrite or skip the existing znodes',
-  widensAccess:
-    "the source's ACLs would give more clients access to {paths}. Use --inherit-acl to keep the target's ACLs, or --accept-acl to write those of the source",
-  strayFiles:
-    'these new znodes would come from files that git ignores, or that an editor or the system created: {paths}. Use --skip-ignored to skip them, or --no-skip-ignored to upload them',
   importMayRecreate:
     'another client may have deleted {path}: its parent may have lost children, and this source has no znode versions to show which. To create it anyway, use the policy "skip"',
   redactedFormat: 'an export without secrets needs the default format, because no other format marks its placeholders',

@@ -200,6 +200,8 @@ export type NonUiErrorCode =
   | 'OnlyCopy'
   /** A deletion would read so many large values for its undo that the user must choose first. */
   | 'LargeValues'
+  /** The plan of an import or a copy has a write that cannot be made. */
+  | 'PlanIncomplete'
   | 'PlaceLost'
   | 'BadRetainCount'
   | 'Busy'

@@ -5,9 +5,11 @@
 
 import type { Clock } from '../base/clock.ts';
 import type { Acl } from '../model/acl.ts';
+import type { Atomicity } from '../model/atomicity.ts';
 import type { ZooError } from '../model/errors.ts';
 import type { ConsistencyMode, ExportConsistency } from '../model/export-consistency.ts';
-import type { JobWarning, JobWarningKind } from '../model/job-warnings.ts';
+import type { HazardFinding, HazardKind } from '../model/hazards.ts';
+import type { JobWarning } from '../model/job-warnings.ts';
 import type { LocalFileChanges } from '../model/local-file-changes.ts';
 import type { CounterSummary } from '../model/sequence-counters.ts';
 import type { FilterPreview } from '../filter/preview.ts';
@@ -16,13 +18,7 @@ import type { MatchDeletionOptions } from './cleanup/deletion-spec.ts';
 import type { ConfigFormat } from '../model/config-formats.ts';
 import type { JobSessionProvider } from './endpoint.ts';
 import type { CopyOptions, ExclusionOptions, WriteOptions } from './options.ts';
-import type {
-  AppendOnlyLog,
-  ExportInput,
-  ExportOutput,
-  LocalDeletionConfirmer,
-  TransferPlatformUtils,
-} from './ports.ts';
+import type { AppendOnlyLog, ExportInput, ExportOutput, TransferPlatformUtils } from './ports.ts';
 import type { NodeDifference, NodeKind } from './record.ts';
 import type { RedactionRules } from './redaction/rules.ts';
 import type { NodeKindResolver } from './source.ts';
@@ -204,20 +200,18 @@ export interface JobOptions extends ExclusionOptions {
   readonly acl: boolean;
   /** Whether new znodes get `world:anyone:cdrwa` instead of their parent's ACL. It applies only if `acl` is false. */
   readonly openAcl?: boolean;
+  /** The hazards that the user has accepted. The default suits the window, which shows most kinds in advance. */
+  readonly accepts?: readonly HazardKind[] | undefined;
   /**
-   * Whether the job ends before a write that widens access (see `WideningGuard`). The window does not set it, because
-   * its review makes such a write only if the user selects it.
+   * Set if an import or a copy is judged by its plan, which also predicts forbidden writes. A real job then plans before
+   * it writes. A dry run is the `plan` of a job that follows with the same login, or only a `preview`.
    */
-  readonly refusesWidening?: boolean;
-  /** Whether the job ends before an overwrite that would leave the two versions of a ClickHouse table unequal. */
-  readonly refusesUnequalVersions?: boolean;
+  readonly planning?: 'plan' | 'preview' | undefined;
   /**
    * Whether the job saves what it destroys, and therefore skips what it cannot save. An archive or `before` implies it,
    * so only a dry run needs it.
    */
   readonly isUndoable?: boolean;
-  /** Whether a deletion first adds up the large values that it would save, and ends if `needsSavingChoice`. */
-  readonly refusesLargeValues?: boolean;
   /** The rate limit in znodes per second, or null for no limit. It can be changed while the job runs. */
   readonly nodesPerSecondMax: number | null;
 }
@@ -227,25 +221,14 @@ export const JOB_NODE_ACTIONS = ['create', 'change', 'remove', 'same', 'leave', 
 export type TransferZnodeAction = (typeof JOB_NODE_ACTIONS)[number];
 
 /**
- * Why a znode was skipped or failed, or a remark about it. For a failure, this is the server's error code, such as
- * NoAuth. Other values include:
- * - ephemeral, system, unreadable, vanished, excluded: the znode was skipped by rule.
- * - exists: the policy is `skip` or `stop`.
- * - changed: the znode changed since the export or the preview.
+ * Why a znode was skipped or failed, or a remark about it. A skipped znode has a `SkipReason`. A failure has the server's
+ * error code, such as NoAuth, or a cause such as one of these:
  * - aclMasked: the ACL could not be read completely, so it was not written.
- * - aclHidden: the znode was not deleted, because its ACL could not be saved completely.
  * - aclNotSet: the znode exists, but the server rejected its ACL.
  * - partlyWritten: of the data and the ACL, only one was written.
- * - aclNotStated: the job would have to choose an ACL that exposes the znode or locks out its users.
- * - exposesValue: an undo would write a value that was private into a znode that has more readers now.
- * - writesFailed: an extra znode stays, because another znode was not written.
- * - kindDiffers: a znode's kind cannot be changed.
- * - hasChildren: the znode gained children.
  * - tooBig: the znode exceeds the target's jute.maxbuffer.
  * - sourceDeleted: another client deleted the source of a move's copy.
  * - counterNotKept: the znode's sequence counter or version could not be advanced.
- * - settingsUnreadable, settingsUnwritable: the selected settings cannot be copied on their own.
- * - newest, inUse, undecodable, unparsed, hashHidden, age: a filtered deletion skipped the znode (deletion-planner.ts).
  */
 export type TransferZnodeActionReason = string;
 
@@ -261,7 +244,7 @@ export interface JobNodeResult extends ValueDetails {
   readonly message: string | null;
   readonly kind: NodeKind;
   readonly dataLength: number;
-  readonly warnings?: JobWarningKind[] | undefined;
+  readonly warnings?: HazardKind[] | undefined;
   readonly review?: PreviewedWrite | undefined;
   /** Set by a comparison of values if equal data would not prove the znodes identical, as with a hidden ACL. */
   readonly hasUncomparedPart?: true | undefined;
@@ -357,10 +340,10 @@ export interface JobResult {
   readonly serverHeapBytes?: number;
   /** The number of znodes below the target's root before the job. It is set if the job removed extra znodes. */
   readonly targetNodes?: number | undefined;
-  /** Whether the source is a change archive, which deletes only the znodes that its own job created. */
-  readonly restoresArchive?: true;
-  /** In a dry run, the error with which `refusesWidening` would end the real job. */
-  readonly refusal?: ZooError;
+  /** The hazards that the dry run or the plan has found, and that nobody has accepted. */
+  readonly hazards?: readonly HazardFinding[];
+  /** Whether an import or a copy with `planning` was one transaction, or else why not. */
+  readonly atomicity?: Atomicity;
   /** The absolute paths of the target's ancestors that the job created. */
   readonly createdParents?: readonly string[] | undefined;
   /** The ancestors that a restore deleted, because the archived job had created them. */
@@ -383,15 +366,16 @@ export interface TransferJobDeps {
    * resumed job first reports the results that it had logged, such as skipped and failed znodes.
    */
   readonly onItems: (items: readonly JobNodeResult[]) => void;
-  /** Receives the warnings of a batch before it is written. Only deletions, moves and jobs with `planCheck` call it. */
+  /** Receives the warnings of a batch before it is written. Only deletions, moves and jobs with `planning` call it. */
   readonly onWarnings?: ((warnings: readonly JobWarning[]) => void) | undefined;
   /** Called before a move deletes its source, which is the last chance to warn about the counters that it loses. */
   readonly onMoveCopied?: ((counters: CounterSummary | undefined) => void) | undefined;
   readonly moveStart?: MoveStartStore | undefined;
-  readonly planCheck?: WritePlanCheck | undefined;
-  readonly confirmLocalDeletion?: LocalDeletionConfirmer | undefined;
-  /** Asks whether to create znodes from stray files. It receives their absolute paths, and may throw to end the job. */
-  readonly confirmStrayFiles?: ((paths: readonly string[]) => Promise<boolean>) | undefined;
+  /**
+   * Asks the user about all undecided hazards before the first write, and throws to end the job. Without it, such hazards
+   * refuse the job.
+   */
+  readonly askAboutHazards?: ((findings: readonly HazardFinding[]) => Promise<HazardAnswer>) | undefined;
   /** How long to wait for an unreachable ensemble. The default is DEFAULT_RECONNECT_TIMEOUT_MS. */
   readonly patienceMs?: number | undefined;
   /** Called on every change of state, and otherwise at most four times per second. */
@@ -425,26 +409,8 @@ export interface JobHandle {
 /** Creates a job. If `deps.log` belongs to an interrupted job, the new job resumes it. */
 export type JobFactory = (spec: JobSpec, options: JobOptions, deps: TransferJobDeps) => JobHandle;
 
-export interface WritePlanSummary {
-  readonly counts: JobCounts;
-  readonly warnings: readonly JobWarning[];
-  /** See `JobResult.targetNodes`. */
-  readonly targetNodes: number | undefined;
-  readonly restoresArchive: boolean;
-  /** Whether the job needs consent to widen access. If it does, `confirm` must ask, and throw unless the user agrees. */
-  readonly widensAccess: boolean;
-}
-
-/** The job is planned like a dry run, and skips each znode that would be harmed by an ACL that nobody has stated. */
-export interface WritePlanCheck {
-  /** Whether the user has accepted such ACLs in advance. */
-  readonly acceptsAcls: boolean;
-  /** Whether `confirm` asks the user. The plan then includes those znodes. */
-  readonly asks: boolean;
-  /** Whether `confirm` has waited for the user. The plan may then be outdated, so the job compares all znodes again. */
-  readonly hasWaitedForUser?: boolean;
-  /** Receives the planned results. */
-  onItems(items: readonly JobNodeResult[]): void;
-  /** Returns whether the user has accepted those ACLs, or throws to end the job. A resumed job plans only its rest. */
-  confirm(plan: WritePlanSummary): Promise<boolean>;
-}
+/**
+ * The user accepts all hazards, or avoids the one that has an alternative: the job skips stray files, and a deletion of
+ * large values ends, so that it can run without an undo.
+ */
+export type HazardAnswer = 'accept' | 'avoid';

@@ -3,16 +3,17 @@
  * failed, or has a `reason`, its result is also saved for the job's log.
  */
 
-import type { UsageError } from '../model/errors.ts';
-import { JOB_WARNING_KINDS, type JobWarning, type JobWarningKind } from '../model/job-warnings.ts';
+import { HAZARD_KINDS, type HazardKind } from '../model/hazards.ts';
+import type { JobWarning } from '../model/job-warnings.ts';
 import { JOB_NODE_ACTIONS, type TransferZnodeAction, type JobCounts, type JobNodeResult } from './api.ts';
 import { WriteHeapEstimate } from '../model/write-heap.ts';
 
 const BATCH_SIZE = 200;
 const MAX_WARNING_PATHS = 3;
 /** The user must check each stray file, and each znode with one of these warnings, so they name more paths. */
-const KINDS_TO_CHECK: readonly JobWarningKind[] = ['keptAsTyped', 'leftoverItem', 'secretReplaced', 'valueEmptied'];
+const KINDS_TO_CHECK: readonly HazardKind[] = ['keptAsTyped', 'leftoverItem', 'secretReplaced', 'valueEmptied'];
 const MAX_PATHS_TO_CHECK = 100;
+const MAX_DELETED_PATHS = 10;
 /** The maximum number of per-znode results in a job's log. Further results are only counted. */
 export const MAX_ZNODE_RESULTS_IN_JOB_LOG = 10_000;
 
@@ -31,17 +32,15 @@ export class JobResultCollector {
   #pendingItems: JobNodeResult[] = [];
   #toLog: JobNodeResult[] = [];
   #logged = 0;
-  #warnings = new Map<JobWarningKind, JobWarning>();
+  #warnings = new Map<HazardKind, JobWarning>();
   /** The number of znodes that changed while they were being read. */
   changed = 0;
   /** See `JobResult.ignored`. */
   ignored = 0;
   /** In a dry run, the estimated size of the record that the real job would add to the undo history. */
   undoBytes = 0;
-  /** See `JobResult.refusal`. */
-  refusal: UsageError | undefined;
-  /** See `JobResult.restoresArchive`. */
-  restoresArchive = false;
+  /** The relative paths of the first deleted znodes. */
+  readonly firstDeleted: string[] = [];
   readonly serverHeap = new WriteHeapEstimate();
 
   constructor(onItems: (items: readonly JobNodeResult[]) => void) {
@@ -64,6 +63,7 @@ export class JobResultCollector {
    */
   add(item: JobNodeResult, leftOut = false): void {
     this.count(item.action, leftOut ? item.reason : null);
+    if (item.action === 'remove' && this.firstDeleted.length < MAX_DELETED_PATHS) this.firstDeleted.push(item.path);
     this.list(item);
   }
 
@@ -89,7 +89,7 @@ export class JobResultCollector {
    *
    * @param path The znode's absolute path.
    */
-  warn(kind: JobWarningKind, path: string): void {
+  warn(kind: HazardKind, path: string): void {
     const { count, paths } = this.#warnings.get(kind) ?? { count: 0, paths: [] };
     const isListed =
       kind === 'strayFile'
@@ -106,19 +106,19 @@ export class JobResultCollector {
   }
 
   /** Warns about a whole subtree, which a job may read repeatedly or resume. */
-  warnOnce(kind: JobWarningKind, path: string): void {
+  warnOnce(kind: HazardKind, path: string): void {
     if (this.#warnings.get(kind)?.paths.includes(path) !== true) this.warn(kind, path);
   }
 
   /** Reverses `warn` for a znode that the warning no longer applies to. */
-  retractWarning(kind: JobWarningKind, path: string): void {
+  retractWarning(kind: HazardKind, path: string): void {
     const { count = 0, paths = [] } = this.#warnings.get(kind) ?? {};
     if (count <= 1) this.#warnings.delete(kind);
     else this.#warnings.set(kind, { kind, count: count - 1, paths: paths.filter((each) => each !== path) });
   }
 
   get warnings(): JobWarning[] {
-    return JOB_WARNING_KINDS.flatMap((kind) => this.#warnings.get(kind) ?? []);
+    return HAZARD_KINDS.flatMap((kind) => this.#warnings.get(kind) ?? []);
   }
 
   get emptyCounts(): JobCounts {

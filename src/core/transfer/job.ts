@@ -1,6 +1,7 @@
 /** The entry point of the job engine, which turns a job specification into a job that runs once. */
 
 import { ZooError } from '../model/errors.ts';
+import { HazardRefusal } from '../model/hazard-refusal.ts';
 import type { JobFactory, JobOptions, JobResult, SubtreeRef, JobSpec } from './api.ts';
 import { ChangeArchive } from './archive/change-archive.ts';
 import { hasKeptLeftovers } from './config-files/job-rules.ts';
@@ -71,6 +72,7 @@ class EngineJob extends ControllableJob {
   async #end(state: JobResult['state'], failure: ZooError | null): Promise<JobResult> {
     const run = this.jobRun;
     await run.close(state);
+    const hazards = failure instanceof HazardRefusal ? failure.findings : run.hazards.findings;
     const resumable =
       state !== 'done' &&
       this.#usesLog &&
@@ -94,8 +96,8 @@ class EngineJob extends ControllableJob {
       ...(run.options.dryRun && { undoBytes: run.report.undoBytes, serverHeapBytes: run.report.serverHeap.peakBytes }),
       ...(run.options.dryRun && run.largeValueBytes > 0 && { largeValueBytes: run.largeValueBytes }),
       ...(run.targetNodes !== undefined && { targetNodes: run.targetNodes }),
-      ...(run.report.restoresArchive && { restoresArchive: true }),
-      ...(run.report.refusal !== undefined && { refusal: run.report.refusal }),
+      ...(hazards.length > 0 && { hazards }),
+      ...(run.atomicity !== undefined && { atomicity: run.atomicity }),
       ...(run.createdParents.length > 0 && { createdParents: run.createdParents }),
       ...(run.deletedParents.length > 0 && { deletedParents: run.deletedParents }),
       counters: run.counters.summary,
@@ -121,6 +123,7 @@ const NON_RESUMABLE_CODES = new Set([
   'NotConsistent',
   'FolderHasExtraFiles',
   'NotConfirmed',
+  'PlanIncomplete',
   'OnlyCopy',
   'TooManyCounterSteps',
 ]);

@@ -21,7 +21,7 @@ export interface ExclusionOptions {
   readonly exclude?: readonly string[] | undefined;
   /**
    * Whether to skip a folder's stray files, and the znodes that the folder lacks because git ignores them. If it is
-   * undefined, `confirmStrayFiles` decides.
+   * undefined, they are a hazard.
    */
   readonly skipIgnored?: boolean | undefined;
 }

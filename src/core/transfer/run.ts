@@ -4,6 +4,7 @@ import type { CancelTimerFn } from '../base/clock.ts';
 import { createThrottle, type Throttle } from '../tasks/throttle.ts';
 import type { ZooKeeper } from '../client/api.ts';
 import type { Feature } from '../model/capabilities.ts';
+import type { Atomicity } from '../model/atomicity.ts';
 import { CancelledError, KeeperError } from '../model/errors.ts';
 import { ErrorCode } from '../model/error-code.ts';
 import type { ExportConsistency } from '../model/export-consistency.ts';
@@ -26,6 +27,7 @@ import { CounterTally } from './counters/counter-tally.ts';
 import { JobController } from './control.ts';
 import { TransferEnsembleConnection, type JobSessionProvider } from './endpoint.ts';
 import { JobExclusions } from './exclusions.ts';
+import { HazardGate } from './hazard-gate.ts';
 import { JobResumeLog, parseCheckpointZxid, type JobCheckpoint, type DeferredNodeAction } from './job-log.ts';
 import { JobProgressMeter } from './meter.ts';
 import { JobResultCollector } from './job-report.ts';
@@ -44,6 +46,7 @@ export class TransferJobRun {
   readonly meter: JobProgressMeter;
   readonly log: JobResumeLog;
   readonly exclusions: JobExclusions;
+  readonly hazards: HazardGate;
   readonly #endpoints = new Map<JobSessionProvider, TransferEnsembleConnection>();
   /** The real job, if this run is its plan. */
   readonly #parent: TransferJobRun | undefined;
@@ -66,6 +69,7 @@ export class TransferJobRun {
   mayMixStates = false;
   lacksTransactions = false;
   targetNodes: number | undefined;
+  atomicity: Atomicity | undefined;
   /** See `JobResult.largeValueBytes`. */
   largeValueBytes = 0;
   readonly createdParents: string[] = [];
@@ -85,6 +89,7 @@ export class TransferJobRun {
     this.options = options;
     this.deps = deps;
     this.exclusions = parent?.exclusions ?? new JobExclusions(options.exclude);
+    this.hazards = new HazardGate(options, deps, parent?.hazards);
     this.control =
       parent?.control ?? new JobController(deps.clock, options.nodesPerSecondMax, () => this.#emitProgress());
     this.report = new JobResultCollector(deps.onItems);
@@ -190,6 +195,11 @@ export class TransferJobRun {
   noteDenial(endpoint: TransferEnsembleConnection, write: DeniedWrite): void {
     if (!this.#denied.has(endpoint)) this.#denied.set(endpoint, new DeniedWrites());
     this.#denied.get(endpoint)?.add(write);
+  }
+
+  /** Lets a job that its plan has ended explain the writes that the plan found forbidden. */
+  adoptDenials(plan: TransferJobRun): void {
+    for (const [endpoint, denied] of plan.#denied) this.#denied.set(endpoint, denied);
   }
 
   async #explainDenials(): Promise<void> {

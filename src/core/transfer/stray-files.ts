@@ -10,11 +10,17 @@ import type { TransferJobRun } from './run.ts';
 import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from './source.ts';
 import { DestinationZnodeLookup } from './walk/target-lookup.ts';
 
+const MAX_LISTED_PATHS = 20;
+
+/** Applies the user's answer about stray files that no option has decided. It throws like `excludeStrayFiles`. */
+export type DecideStrayFilesFn = (skips: boolean) => void;
+
 /**
- * Excludes the stray files from the job, if the options or the user say so. Otherwise each gets a warning when it is
- * written. Call this before the job reads either side.
+ * Excludes the stray files from the job, if the options say so. Otherwise each gets a warning when it is written. Call
+ * this before the job reads either side.
  *
  * @param isReviewed Whether the user selects the writes, so that a stray file that cannot be read is no obstacle.
+ * @returns Null unless the files are a hazard that the user must decide about.
  * @throws UsageError BadExport or FileFailed if the job needs a stray file that cannot be read.
  */
 export async function excludeStrayFiles(
@@ -22,13 +28,13 @@ export async function excludeStrayFiles(
   { source, file }: OpenedSubtree,
   [side, other]: readonly [SubtreeRef, SubtreeRef],
   isReviewed = false,
-): Promise<void> {
+): Promise<DecideStrayFilesFn | null> {
   const strays = file?.strays;
-  if (strays === undefined || side.kind !== 'file') return;
+  if (strays === undefined || side.kind !== 'file') return null;
 
   const toFilePath = (path: string): string => [side.below, path].filter((each) => each !== '').join('/');
-  const { skipIgnored } = run.options;
-  const confirmStrayFiles = skipIgnored === undefined ? run.deps.confirmStrayFiles : undefined;
+  const { skipIgnored, planning } = run.options;
+  const isUndecided = skipIgnored === undefined && planning !== undefined && !run.hazards.accepts('strayFile');
   const unreadable = new Map<string, Error>();
   async function* readStrays(): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
     for await (const batch of source.read(null)) {
@@ -41,17 +47,28 @@ export async function excludeStrayFiles(
     }
   }
 
-  const needsLookup = skipIgnored === true || confirmStrayFiles !== undefined;
-  const missing = await findMissingRoots(run, readStrays(), needsLookup ? other : null);
-  const paths = [...missing].map((path) => toAbsolutePath(other.kind === 'live' ? other.path : '/', path));
-  const skips = skipIgnored === true || (paths.length > 0 && (await confirmStrayFiles?.(paths)) === false);
+  const missing = await findMissingRoots(run, readStrays(), skipIgnored === true || isUndecided ? other : null);
+  const exclude = (paths: ReadonlySet<string>): void => {
+    if (paths.size > 0) run.exclusions.add((path) => isInAnySubtree(path, paths));
+  };
+  const decide: DecideStrayFilesFn = (skips) => {
+    const [firstError] = unreadable.values();
+    if (skips) exclude(missing);
+    else if (firstError !== undefined && !isReviewed) throw firstError;
+  };
 
-  const [firstError] = unreadable.values();
-  if (firstError !== undefined && !skips && !isReviewed) throw firstError;
-  const skipped = new Set([...(skips ? missing : []), ...unreadable.keys()]);
-  if (skipped.size > 0) run.exclusions.add((path) => isInAnySubtree(path, skipped));
+  exclude(new Set(unreadable.keys()));
   // A clone lacks the files that git ignores, which does not make their znodes extra.
   if (skipIgnored) run.exclusions.add((path) => strays.isIgnoredAndMissing(toFilePath(path)));
+  if (!isUndecided || missing.size === 0) {
+    decide(skipIgnored === true);
+    return null;
+  }
+
+  const root = other.kind === 'live' ? other.path : '/';
+  const paths = [...missing].slice(0, MAX_LISTED_PATHS).map((path) => toAbsolutePath(root, path));
+  run.hazards.add([{ kind: 'strayFile', count: missing.size, paths }]);
+  return decide;
 }
 
 /** Returns the topmost of the entries that `other` lacks. Unless it is a live subtree, it is taken to lack them all. */

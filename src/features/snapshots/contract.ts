@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { INCONSISTENCY_REASONS } from '../../core/model/export-consistency.ts';
-import { JOB_WARNING_KINDS } from '../../core/model/job-warnings.ts';
+import { HAZARD_KINDS } from '../../core/model/hazards.ts';
 import { EnsembleTarget } from '../../app/connections/contract/target.ts';
 import { defineCommand } from '../../app/shared/contract/define.ts';
 import { CountSchema, NodePathSchema } from '../../app/shared/contract/shapes.ts';
@@ -72,9 +72,7 @@ export const snapshotCommands = {
     v.object({ id: v.string(), jobId: v.string() }),
     v.object({
       file: v.string(),
-      warnings: v.array(
-        v.object({ kind: v.picklist(JOB_WARNING_KINDS), count: CountSchema, paths: v.array(v.string()) }),
-      ),
+      warnings: v.array(v.object({ kind: v.picklist(HAZARD_KINDS), count: CountSchema, paths: v.array(v.string()) })),
     }),
   ),
   /** Copies a snapshot to `file`, or to an unused name in the exports folder if that is null. */

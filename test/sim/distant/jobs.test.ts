@@ -52,9 +52,8 @@ test('an import of Kafka topics takes few requests, and a second one hardly more
   const paths = listKafkaTopicPaths('/topics', 500, 10);
   await server.populate(paths, 80);
   const live = createLiveRefFactory(server);
-  const planCheck = { acceptsAcls: false, asks: false, onItems: () => undefined, confirm: async () => false };
   const run = async (spec: JobSpec, dryRun = false) =>
-    (await server.run(runTransferJob(spec, { dryRun }, { clock: server.clock, planCheck }))).end.progress;
+    (await server.run(runTransferJob(spec, { dryRun, planning: 'plan' }, { clock: server.clock }))).end.progress;
   const file = new MemoryExportFile();
   await run({ kind: 'export', from: live('/topics'), to: file });
   const spec = { ...WRITE, from: createExportFileSubtreeRef(file), to: live('/imported') };

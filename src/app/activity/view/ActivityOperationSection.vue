@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import { listNeighbours } from '../../shared/view/base/distinct-name-part.ts';
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
+import { labelHazard } from '#core/model/hazard-refusal.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityStore } from '../../jobs/view/stores/activity.ts';
 import { useHistoryStore, type HistoryEntriesPage, type HistoryOperation } from '../../history/view/stores/history.ts';
@@ -14,7 +15,7 @@ import { useRequest } from '../../shared/view/base/use-request.ts';
 const MAX_LISTED_ZNODES = 6;
 
 const { operation } = defineProps<{ operation: HistoryOperation; namesConnection: boolean }>();
-const { t, count } = useText();
+const { t, count, translateBackend } = useText();
 const history = useHistoryStore();
 const activity = useActivityStore();
 const { result: page, failure, load } = useRequest<HistoryEntriesPage>();
@@ -52,7 +53,7 @@ function toRelativePath(path: string): string {
         :neighbours="listNeighbours(entries, at, (each) => toRelativePath(each.path))"
         :title="formatZnodePath(path)"
       />
-      <span v-if="obstacle" class="obstacle">{{ t('jobs.itemWarnings.notUndoable') }}</span>
+      <span v-if="obstacle" class="obstacle">{{ translateBackend(labelHazard('notUndoable')) }}</span>
       <span v-else class="muted">{{ t(`history.actions.${action}`) }}</span>
     </p>
     <p v-if="nodes > MAX_LISTED_ZNODES" class="muted">

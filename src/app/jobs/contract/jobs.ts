@@ -5,7 +5,7 @@
 
 import * as v from 'valibot';
 import { CONSISTENCY_MODES, INCONSISTENCY_REASONS } from '#core/model/export-consistency.ts';
-import { JOB_WARNING_KINDS } from '#core/model/job-warnings.ts';
+import { HAZARD_KINDS } from '#core/model/hazards.ts';
 import { CONFIG_FORMATS } from '#core/model/config-formats.ts';
 import { defineCommand } from '../../shared/contract/define.ts';
 import { MappingsSchema } from './mappings.ts';
@@ -220,7 +220,7 @@ export const TransferZnodeResult = v.object({
   message: v.nullable(v.string()),
   kind: v.picklist(['persistent', 'ephemeral', 'container', 'ttl']),
   dataLength: CountSchema,
-  warnings: v.optional(v.array(v.picklist(JOB_WARNING_KINDS))),
+  warnings: v.optional(v.array(v.picklist(HAZARD_KINDS))),
   review: v.optional(PreviewedWriteSchema),
   ...valueDetailFields,
 });
@@ -242,7 +242,7 @@ export const TransferJobStatus = v.picklist([
 export type TransferJobStatus = v.InferOutput<typeof TransferJobStatus>;
 
 const TransferWarningSchema = v.object({
-  kind: v.picklist(JOB_WARNING_KINDS),
+  kind: v.picklist(HAZARD_KINDS),
   count: CountSchema,
   paths: v.array(v.string()),
 });

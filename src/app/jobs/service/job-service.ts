@@ -242,7 +242,7 @@ export class JobService {
         tools: ports.transfer.tools,
         log: isPersisted(record) ? this.#store.engineLog(record.jobId) : null,
         before,
-        confirmLocalDeletion: createLocalDeletionCheck(work),
+        askAboutHazards: createLocalDeletionCheck(work),
         ...this.#listeners(entry),
       }),
     );

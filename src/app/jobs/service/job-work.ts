@@ -6,17 +6,15 @@ import { isJournaledJob } from './job-journal.ts';
 import { exportFileMessages } from '#core/messages/export-file.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import { addRelativePatterns, isValidExcludePattern } from '#core/transfer/exclusions.ts';
 import { pickWriteOptions } from '#core/transfer/options.ts';
-import type { LocalDeletionConfirmer } from '#core/transfer/ports.ts';
 import { copyStoredSettings } from '#core/transfer/values/copy-settings.ts';
 import { createRowComparer } from '#core/transfer/values/value-comparers.ts';
 import { resolveEnteredPath } from '../../shared/service/entered-path.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
 import type { ExportFileSystem } from '../../shared/service/ports.ts';
-import type { JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec } from '#core/transfer/api.ts';
+import type { JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec, TransferJobDeps } from '#core/transfer/api.ts';
 import { wrapOutputToIgnorePartialExport } from '#core/transfer/restart-export.ts';
 import type { OpenFileRegistry } from '../../sources/service/opened-files.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../connections/service/job-sessions.ts';
@@ -97,13 +95,14 @@ export function toJobOptions(work: TransferJobSpec, dryRun: boolean, nodesPerSec
 
 /** Stops an export that would delete most of its folder. The job's tab then lists the files, and asks the user. */
 export const createLocalDeletionCheck =
-  (work: TransferJobSpec): LocalDeletionConfirmer =>
-  ({ deleted: { count: n } = { count: 0 }, total }) =>
-    work.kind === 'export' && n > (work.confirmedDeletions ?? 0) && isMostOfTarget({ deleted: n, total })
-      ? Promise.reject(
-          new UsageError('FolderHasExtraFiles', exportFileMessages.folderDeletesMost({ n, total, folder: work.file })),
-        )
-      : Promise.resolve();
+  (work: TransferJobSpec): TransferJobDeps['askAboutHazards'] =>
+  (findings) => {
+    const { count: n = 0, total = 0 } = findings.find(({ kind }) => kind === 'deletesMostFiles') ?? {};
+    if (work.kind !== 'export' || n <= (work.confirmedDeletions ?? 0)) return Promise.resolve('accept');
+
+    const message = exportFileMessages.folderDeletesMost({ n, total, folder: work.file });
+    return Promise.reject(new UsageError('FolderHasExtraFiles', message));
+  };
 
 function toEngineReview(work: TransferJobSpec, dryRun: boolean, selection: ReviewSelection | undefined) {
   if (!('reviewed' in work) || work.reviewed !== true) return undefined;

@@ -5,7 +5,8 @@
  */
 import { TriangleAlert } from '@lucide/vue';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
-import { formatWarningPaths, type JobWarning } from '#core/model/job-warnings.ts';
+import { describeHazard } from '#core/model/hazard-refusal.ts';
+import type { JobWarning } from '#core/model/job-warnings.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { formatPathsInText } from '#core/values/readable-names.ts';
 
@@ -14,18 +15,14 @@ const { warnings = [], denials = [] } = defineProps<{
   /** Why writes of the job were denied. */
   denials?: readonly KeyedMessage[] | undefined;
 }>();
-const { count, translateBackend } = useText();
-
-function describe(warning: JobWarning): string {
-  return count(`jobs.warnings.${warning.kind}`, warning.count, { paths: formatWarningPaths(warning) });
-}
+const { translateBackend } = useText();
 </script>
 
 <template>
   <div v-if="warnings.length + denials.length > 0" class="warnings" role="alert">
     <p v-for="warning in warnings" :key="warning.kind">
       <TriangleAlert :size="14" aria-hidden="true" />
-      <span class="selectable">{{ describe(warning) }}</span>
+      <span class="selectable">{{ translateBackend(describeHazard(warning)) }}</span>
     </p>
     <p v-for="denial in denials" :key="denial.text">
       <TriangleAlert :size="14" aria-hidden="true" />

@@ -4,7 +4,8 @@
  */
 
 import { splitLowerCounters } from '#core/model/sequence-counters.ts';
-import { formatWarningPaths, type JobWarningKind } from '#core/model/job-warnings.ts';
+import type { HazardKind } from '#core/model/hazards.ts';
+import { formatWarningPaths } from '#core/model/job-warnings.ts';
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityStore } from './stores/activity.ts';
@@ -17,7 +18,7 @@ import { useExportDownload } from './use-export-download.ts';
 import { isInTextField } from '../../workbench/view/editor-focus.ts';
 
 const QUICK_JOB_TIMEOUT_MS = 2_000;
-const WARNINGS_NEEDING_ATTENTION: readonly JobWarningKind[] = [
+const WARNINGS_NEEDING_ATTENTION: readonly HazardKind[] = [
   'temporaryAcl',
   'aclNotSaved',
   'unmatchedExclusion',

@@ -2,6 +2,7 @@
  * Describes a job's result for one znode in the UI's language, for example how the znode differs or why it was skipped.
  */
 
+import { labelHazard } from '#core/model/hazard-refusal.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TransferZnodeResult } from './stores/jobs.ts';
 
@@ -12,7 +13,7 @@ type DescribedItem = Pick<TransferZnodeResult, 'action' | 'differences' | 'reaso
  * report.
  */
 export function useZnodeJobResultFormatter(): (item: DescribedItem) => string {
-  const { t, tryTranslate } = useText();
+  const { t, tryTranslate, translateBackend } = useText();
   return ({ action, differences, reason, message, warnings = [] }) => {
     // A warning about a hidden ACL already gives the reason.
     const isExplained = reason === 'aclMasked' && warnings.some((kind) => kind.startsWith('aclNot'));
@@ -23,7 +24,7 @@ export function useZnodeJobResultFormatter(): (item: DescribedItem) => string {
     // For a skipped or failed znode, the text starts with the reason. For all other znodes, the text lists the
     // differences, then the reason, then the warnings.
     const differenceTexts = differences.map((difference) => t(`jobs.differences.${difference}`));
-    const warningTexts = warnings.map((kind) => t(`jobs.itemWarnings.${kind}`));
+    const warningTexts = warnings.map((kind) => translateBackend(labelHazard(kind)));
     if (action !== 'leave' && action !== 'fail')
       return [...differenceTexts, ...reasonTexts, ...warningTexts].join(t('common.list'));
     return reason === 'exists' && differenceTexts.length > 0

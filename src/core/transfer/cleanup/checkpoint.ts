@@ -1,6 +1,6 @@
 /** The state that a filtered deletion saves in each checkpoint. zxids are in hex. */
 
-import type { JobWarningKind } from '../../model/job-warnings.ts';
+import type { HazardKind } from '../../model/hazards.ts';
 import type { NodeKind } from '../record.ts';
 
 /** The position of a child among its siblings: its czxid in hex, and its relative path. */
@@ -20,7 +20,7 @@ export interface PlannedDeletion {
   readonly cversion: number;
   readonly dataLength: number;
   readonly kind: NodeKind;
-  readonly warnings?: JobWarningKind[];
+  readonly warnings?: HazardKind[];
   /** Set for a match that is deleted with all its descendants. */
   readonly isSubtree?: true;
 }

@@ -4,7 +4,7 @@
  * as matches too, unless `SubtreeChecker` has found an obstacle among them.
  */
 
-import type { JobWarningKind } from '../../model/job-warnings.ts';
+import type { HazardKind } from '../../model/hazards.ts';
 import type { Stat } from '../../model/stat.ts';
 import { getZnodeName } from '../../model/znode-path.ts';
 import { formatHexId } from '../../model/zxid.ts';
@@ -209,7 +209,7 @@ export class DeletionPlanner {
     record: LiveNodeRecord,
     parent: OpenZnode,
     isBelowMatch: boolean,
-  ): Promise<{ readonly skipReason: MatchSkipReason | null; readonly warnings: JobWarningKind[] }> {
+  ): Promise<{ readonly skipReason: MatchSkipReason | null; readonly warnings: HazardKind[] }> {
     const { run, root, matcher } = this.#deps;
     const skip = (skipReason: MatchSkipReason) => ({ skipReason, warnings: [] });
 
@@ -230,7 +230,7 @@ export class DeletionPlanner {
 
     if (run.options.isUndoable && hasUnsavableAcl(record)) return skip('aclHidden');
 
-    const warnings: JobWarningKind[] = [];
+    const warnings: HazardKind[] = [];
     if (isNeeded) warnings.push('inUse');
     if (record.kind === 'ephemeral' && isLockZnode(path, name)) warnings.push('heldLock');
     if (run.options.isUndoable && record.kind === 'ephemeral') warnings.push('notRestorable');
@@ -297,7 +297,7 @@ export class DeletionPlanner {
   }
 }
 
-function planDeletion({ path, kind, stat }: LiveNodeRecord, warnings: JobWarningKind[]): PlannedDeletion {
+function planDeletion({ path, kind, stat }: LiveNodeRecord, warnings: HazardKind[]): PlannedDeletion {
   const { version, aversion, dataLength } = stat;
   // Deleting a child increases the parent's cversion by one.
   const cversion = (stat.cversion + stat.numChildren) | 0;

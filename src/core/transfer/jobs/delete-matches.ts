@@ -82,9 +82,9 @@ export async function runDeleteMatchesJob(
   const matcher = new DeletionMatcher(filter, exclusions, at.path, { atMs, zxid }, zoneMinutes);
 
   const deps = { run, endpoint, matcher, root: at.path };
-  const { dryRun, isUndoable, refusesLargeValues } = run.options;
+  const { dryRun, isUndoable } = run.options;
   let knownZnodes: KnownZnodes | undefined;
-  if (refusesLargeValues && isUndoable && !dryRun && !matcher.needsData) {
+  if (!run.hazards.accepts('largeValues') && isUndoable && !dryRun && !matcher.needsData) {
     knownZnodes = createKnownZnodes(run, lastZxid);
     run.begin('checking', null);
     const plan = run.createDryRun(() => undefined, true);

@@ -33,7 +33,7 @@ export async function runDeleteJob(
   throwIfSystemPath(await run.prepare(at), at.path);
   if (isLeaf) await checkLeaf(run, at);
 
-  const { dryRun, ephemerals, isUndoable = false, refusesLargeValues = false } = run.options;
+  const { dryRun, ephemerals, isUndoable = false } = run.options;
   const after = checkpoint?.at ?? null;
   const options: SubtreeReadOptions = {
     ...selectPartsToRead(run, at),
@@ -44,7 +44,7 @@ export async function runDeleteJob(
     ...(isLeaf && { within: () => false, nodesTotal: 1 }),
   };
 
-  const needsSurvey = refusesLargeValues && isUndoable && !dryRun;
+  const needsSurvey = !run.hazards.accepts('largeValues') && isUndoable && !dryRun;
   const survey = needsSurvey ? await surveyLargeValues(run, at, options, after) : null;
   let batches: Batches | null = survey?.batches ?? null;
   let nodesTotal = survey?.nodesTotal ?? options.nodesTotal ?? null;

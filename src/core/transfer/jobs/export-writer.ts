@@ -1,5 +1,7 @@
 /** Writes the lines of an export, and counts its znodes in the job's report. */
 
+import type { LocalFileChanges } from '../../model/local-file-changes.ts';
+import { isMostOfTarget } from '../../model/mass-deletion.ts';
 import { concatBytes } from '../../base/bytes.ts';
 import { invariant } from '../../base/invariant.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
@@ -16,6 +18,8 @@ import type { NodeRecord } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { reportSkippedNode, toSkippedNodeResult } from './report-skipped.ts';
+
+const MAX_NAMED_FILES = 10;
 
 /**
  * An export writes a checkpoint when it has exported MIN_CHECKPOINT_NODES znodes or MIN_CHECKPOINT_BYTES, and
@@ -170,7 +174,7 @@ export class ExportWriter {
     const mayBeOutdated = report.warnings.some(({ kind }) => kind === 'readOnlyServer');
     const trailer = formatExportTrailerLine({ ...totals, ...(mayBeOutdated && { mayBeOutdated }) }, this.#hash);
     await this.#spec.to.write(encodeUtf8(trailer));
-    await this.#spec.to.finish(this.#run.control.signal, this.#run.deps.confirmLocalDeletion);
+    await this.#spec.to.finish(this.#run.control.signal, (changes) => confirmDeletedFiles(this.#run, changes));
     meter.nodesTotal = meter.nodes;
   }
 
@@ -258,3 +262,12 @@ function toExportedNodeResult(record: NodeRecord): JobNodeResult {
 }
 
 const getDataLength = ({ data, stat }: NodeRecord): number => data?.length ?? stat?.dataLength ?? 0;
+
+/** Asks before an export deletes most of the files in its folder. */
+async function confirmDeletedFiles({ hazards }: TransferJobRun, { deleted, total }: LocalFileChanges): Promise<void> {
+  if (deleted === undefined || !isMostOfTarget({ deleted: deleted.count, total })) return;
+
+  const paths = deleted.paths.slice(0, MAX_NAMED_FILES);
+  hazards.add([{ kind: 'deletesMostFiles', count: deleted.count, paths, total }]);
+  await hazards.settle();
+}

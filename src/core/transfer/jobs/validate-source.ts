@@ -11,7 +11,6 @@ import { isSystemPath } from '../path-guards.ts';
 import type { OpenedSubtree } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
 import { isSkippedEntry } from '../source.ts';
-import { excludeStrayFiles } from '../stray-files.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 
@@ -19,7 +18,6 @@ type WriteSpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'>;
 
 export async function validateSource(run: TransferJobRun, opened: OpenedSubtree, spec: WriteSpec): Promise<void> {
   const { from, to, only, review } = spec;
-  await excludeStrayFiles(run, opened, [from, to], review !== undefined);
   if (from.kind === 'live') assertBackupIsWhole(opened, spec);
   if (from.kind !== 'file' || opened.file === undefined) return;
   const { targets } = opened.file.metadata;

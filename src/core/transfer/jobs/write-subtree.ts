@@ -25,32 +25,32 @@ import { LiveSubtreeWalker, type LiveWalkOptions } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair, type ZnodePairStream } from '../walk/pairs.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
+import { probeDenial } from '../write/denial-probe.ts';
 import { DeniedWritePredictor } from '../write/denied-writes.ts';
 import { createNodeRereader, executeWritePlan } from '../write/execute-plan.ts';
 import { ExtraZnodeQueue, keepExtraZnodes } from '../write/extra-znodes.ts';
-import { IgnoredAclGuard } from '../write/ignored-acls.ts';
+import { guardInheritedAcls, guardOpenAcls } from '../write/ignored-acls.ts';
 import type { PartialCopies } from '../write/partial-copies.ts';
 import type { DifferenceRecorder, PlannedDifferences } from '../write/planned-differences.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import type { PrivateValueIndex } from '../write/private-values.ts';
-import { describeWritesForReview, limitToReviewedWrites } from '../write/review.ts';
+import { describeWritesForReview, limitToReviewedWrites, measureWrites } from '../write/review.ts';
 import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 import { guardTableVersions } from '../write/table-versions.ts';
+import { guardUnreadableTargets } from '../write/unreadable-targets.ts';
 import { guardUnstatedAcls } from '../write/unstated-acls.ts';
 import { WideningGuard } from '../write/widening-guard.ts';
 
 /**
  * The purpose of a pass.
  * - write: a job that sends its writes, or a dry run that leaves permissions to the server.
+ * - atomic: a job whose plan fits in one transaction.
  * - plan, preview: a command's check before it writes, and its `--dry-run`. Both predict forbidden writes.
  * - review: lists the writes for the user. It predicts nothing, because a server with skipACL accepts every write.
  * - reviewed: makes the writes that the user has selected.
- *
- * For `acceptsAcls`, see `WritePlanCheck`.
  */
 export type WriteMode =
-  | { readonly kind: 'write' | 'plan' | 'preview'; readonly acceptsAcls: boolean }
-  | { readonly kind: 'review' }
+  | { readonly kind: 'write' | 'atomic' | 'plan' | 'preview' | 'review' }
   | { readonly kind: 'reviewed'; readonly selection: ReviewSelection };
 
 export interface WriteSubtreeOptions extends WriteOptions {
@@ -88,24 +88,34 @@ export async function writeSubtree(
     run.report.warnOnce('lacksUnreadable', to.path);
 
   const session = await run.endpoint(to).readIdentities();
-  const widening =
-    hasPrivateSourceParent && new WideningGuard({ root: to.path, session, dryRun, hasPrivateSourceParent });
-  const ignoredAcls = createIgnoredAclGuard(run, options);
+  const raise = run.hazards.below(to.path);
+  const widening = hasPrivateSourceParent && new WideningGuard({ raise, session, hasPrivateSourceParent });
 
   const keys = trimLists && !removeExtra ? opened.keys : undefined;
   const trimming = keys && { removeExtra: true, removalScope: selectKeysAndLeftovers(keys) };
-  const missing = await writePasses(run, opened, { ...options, ...trimming }, session, widening, ignoredAcls);
-
-  run.report.refusal = widening?.refusal ?? ignoredAcls?.refusal;
-  return missing;
+  return writePasses(run, opened, { ...options, ...trimming }, session, widening);
 }
 
-function createIgnoredAclGuard(run: TransferJobRun, { to, mode }: WriteSubtreeOptions): IgnoredAclGuard | undefined {
-  const { acl, openAcl = false, refusesWidening, dryRun } = run.options;
-  if (acl) return undefined;
+/** Returns null if the pass leaves permissions to the server. */
+function createDenialPredictor(
+  run: TransferJobRun,
+  { to, mode, policy }: WriteSubtreeOptions,
+  session: SessionIdentities,
+  copiesAcls: boolean,
+): DeniedWritePredictor | null {
+  if (!predictsDenials(mode)) return null;
 
-  const hasAcceptedPlan = run.deps.planCheck !== undefined && mode.kind === 'write' && mode.acceptsAcls;
-  return new IgnoredAclGuard({ root: to.path, openAcl, refuses: refusesWidening === true && !hasAcceptedPlan, dryRun });
+  // A preview sends no write request at all, and a job that keeps going is not refused for a prediction.
+  const mayRefuse = mode.kind === 'plan' && !run.hazards.accepts('writeFails');
+  return new DeniedWritePredictor({
+    session,
+    copiesAcls,
+    overwrites: policyAllowsRemoval(policy),
+    isPreview: mode.kind === 'preview',
+    isDenied: mayRefuse
+      ? (path, permission) => probeDenial(run.endpoint(to), toAbsolutePath(to.path, path), permission)
+      : undefined,
+  });
 }
 
 /** Creates and updates znodes in a first pass, and deletes the extra ones in a second. */
@@ -115,18 +125,16 @@ async function writePasses(
   options: WriteSubtreeOptions,
   session: SessionIdentities,
   widening: WideningGuard | undefined,
-  ignoredAcls: IgnoredAclGuard | undefined,
 ): Promise<UncopiedNodeSummary> {
   const { to, from, counters, mode, privateValues, differences } = options;
   const acls = run.options.acl && opened.source.acls;
-  const predictor = predictsDenials(mode)
-    ? new DeniedWritePredictor(session, acls && policyAllowsRemoval(options.policy), mode.kind === 'preview')
-    : null;
+  const predictor = createDenialPredictor(run, options, session, acls);
   const unguarded = await createStrategy(run, opened, options, session);
-  const unpredicted = (widening ?? ignoredAcls)?.adapt(unguarded) ?? unguarded;
+  const unpredicted = widening?.adapt(unguarded) ?? unguarded;
   const strategy = predictor?.adapt(unpredicted) ?? unpredicted;
   const selection = mode.kind === 'reviewed' ? mode.selection : undefined;
-  const plan = { target: to, strategy, acls, from, counters, selection };
+  const isAtomic = mode.kind === 'atomic';
+  const plan = { target: to, strategy, acls, from, counters, selection, isAtomic };
   const readAgain = (after: string | null) => readPairs(run, opened, options, after, null);
   const predict = (pairs: ZnodePairStream) => predictor?.observe(pairs, () => readParentAcl(run, to)) ?? pairs;
   const readFirstPass = (): ZnodePairStream => {
@@ -142,7 +150,7 @@ async function writePasses(
     return uncopied;
   };
   // A review lists every deletion for the user to select, and a multi makes all of its writes or none.
-  if (!options.removeExtra || mode.kind === 'review' || selection?.atomic === true)
+  if (!options.removeExtra || mode.kind === 'review' || selection?.atomic === true || isAtomic)
     return executeFirstPass(readFirstPass(), from);
 
   const extras = new ExtraZnodeQueue(session, acls, from !== null);
@@ -153,7 +161,9 @@ async function writePasses(
     removal === null ? await executeFirstPass(extras.holdBack(readFirstPass()), writing) : { nodes: 0, first: null };
   if (extras.isEmpty) return missing;
   const { aclNotStated = 0, exposesValue = 0 } = run.report.leftOut;
-  const hasFailed = removal === null && run.report.counts.fail + aclNotStated + exposesValue > 0;
+  // A plan that will refuse the job also lists the deletions, because they follow once the user has removed the cause.
+  const keepsGoing = !run.options.dryRun || run.hazards.accepts('writeFails');
+  const hasFailed = keepsGoing && removal === null && run.report.counts.fail + aclNotStated + exposesValue > 0;
   if (!hasFailed) run.phase = 'removing';
   if (!hasFailed && removal === null) run.checkpoint(null, [], null);
   const pairs = extras.release(() => predict(readAgain(removal?.at ?? null)), removal);
@@ -181,6 +191,7 @@ async function createStrategy(
   const { to, policy, removeExtra, only, mode } = options;
   const isReviewed = mode.kind === 'review' || mode.kind === 'reviewed';
   const acl = run.options.acl && source.acls;
+  const raise = run.hazards.below(to.path);
   const rules = { policy, acl, removeExtra, kinds: false, isOwnChange: run.log.isOwnChange.bind(run.log) };
 
   let strategy =
@@ -194,17 +205,21 @@ async function createStrategy(
   if (format === 'dir' && (isReviewed || !removeExtra)) strategy = guardUnstatedData(strategy, isReviewed);
   strategy = options.partialCopies?.adapt(strategy) ?? strategy;
   strategy = guardTableVersions(options.adaptStrategy?.(strategy) ?? strategy, {
-    root: to.path,
-    refusesOverwrite: run.options.refusesUnequalVersions === true,
+    raise,
     raisesVersion: (current) => options.counters.raisesVersion(current),
   });
 
   const tokenRules = { tools: run.deps.tools, knowsKinds: source.kinds };
-  if (mode.kind === 'review')
-    strategy = describeWritesForReview(strategy, tokenRules, (await run.prepare(to)).chroot + to.path);
+  const serverRoot = (await run.prepare(to)).chroot + to.path;
+  if (mode.kind === 'review') strategy = describeWritesForReview(strategy, tokenRules, serverRoot);
+  else if (options.recorder !== undefined) strategy = measureWrites(strategy, serverRoot);
   else if (mode.kind === 'reviewed')
     strategy = limitToReviewedWrites(strategy, tokenRules, mode.selection, rules.isOwnChange);
-  return guardUnstatedAcls(strategy, options.privateValues, session, !isReviewed && !mode.acceptsAcls);
+
+  strategy = guardUnstatedAcls(strategy, options.privateValues, session, raise);
+  if (run.options.dryRun && policy !== 'skip') strategy = guardUnreadableTargets(strategy, raise);
+  if (run.options.acl) return strategy;
+  return run.options.openAcl === true ? guardOpenAcls(strategy, raise) : guardInheritedAcls(strategy, raise);
 }
 
 /**

@@ -6,10 +6,14 @@
 import { znodeExists } from '../../client/znode-existence.ts';
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
+import type { Atomicity } from '../../model/atomicity.ts';
+import { REVERT_HAZARDS, type HazardKind } from '../../model/hazards.ts';
+import { isMostOfTarget } from '../../model/mass-deletion.ts';
 import { haveCommonServer } from '../../model/server-address.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import { waitForBoth } from '../../tasks/pool.ts';
 import type {
+  HazardAnswer,
   JobNodeResult,
   SelectedTransferZnode,
   LiveSubtreeRef,
@@ -38,9 +42,11 @@ import { describeSubtreeOverlap, throwIfSystemPath } from '../path-guards.ts';
 import { restrictRedactedImport } from '../redaction/guard.ts';
 import type { TransferJobRun } from '../run.ts';
 import { mayBeSameEnsemble } from '../same-ensemble.ts';
+import { excludeStrayFiles, type DecideStrayFilesFn } from '../stray-files.ts';
 import type { ZnodeEntryStream } from '../walk/pairs.ts';
 import { createMissingParents, deleteCreatedParents } from '../write/create-parents.ts';
 import { findOwnExportZxid, keepLaterChanges, rejectPossibleReverts } from '../write/later-changes.ts';
+import { AtomicityCheck } from '../write/atomicity-check.ts';
 import { createPartialCopies } from '../write/partial-copies.ts';
 import { DifferenceRecorder, type PlannedDifferences } from '../write/planned-differences.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
@@ -69,6 +75,7 @@ interface CopySource {
   /** Set if the job reads everything, and can therefore tell that an exclusion matches nothing. */
   readonly exclusions: ExclusionCheck | null;
   readonly trimLists: boolean;
+  readonly decideStrayFiles: DecideStrayFilesFn | null;
 }
 
 interface PreparedCopy extends CopySource {
@@ -88,12 +95,9 @@ interface CopyResult {
 }
 
 interface CheckedPlan {
-  /** Whether the job may write ACLs that nobody has stated. */
-  readonly acceptsAcls: boolean;
-  /** Whether the user has agreed to the planned writes that widen access. */
-  readonly acceptsWidening?: boolean;
-  /** Absent if the job has no plan. */
-  readonly hasCountersToKeep?: boolean;
+  readonly hasCountersToKeep: boolean;
+  /** Whether the planned writes fit in one transaction, or else why not. */
+  readonly atomicity: Atomicity;
   /** Set if the plan is current. */
   readonly reusable?: { readonly differences: PlannedDifferences; readonly counters: CounterTally };
 }
@@ -200,7 +204,7 @@ export async function copySubtree(
   const copy = await prepareCopy(run, permitted, source, checkpoint);
   if (mayRevertLaterChanges(run, copy)) await assertNoPossibleRevert(run, copy);
 
-  const plan = isCopyFinished(copy) ? null : await checkPlan(run, copy);
+  const plan = isCopyFinished(copy) || run.options.dryRun ? null : await checkPlan(run, copy);
   await prepareCounters(copy, plan);
 
   if (spec.parents === true) await createMissingParents(run, spec.to);
@@ -231,10 +235,18 @@ async function openSource(run: TransferJobRun, spec: CopySpec, checkpoint: JobCh
   ];
   const exclusions = isWholeJob ? await watchExclusions(run, sides) : null;
 
+  const decideStrayFiles = await excludeStrayFiles(run, opened, [from, to], spec.review !== undefined);
   await validateSource(run, opened, { ...spec, only });
-  run.report.restoresArchive = opened.file?.metadata.changes !== undefined;
+  if (!run.hazards.asks) run.hazards.accept(listExemptHazards(run, spec, opened));
   if (!isResumed) await warnAboutKeys(run, opened, only, to.path, { ...spec, trimLists });
-  return { opened, only, scope, exclusions, trimLists };
+  return { opened, only, scope, exclusions, trimLists, decideStrayFiles };
+}
+
+/** Returns the hazards that need no option in a script. A restore and a resumed job do what they can. */
+function listExemptHazards(run: TransferJobRun, { from }: CopySpec, { file }: OpenedSubtree): readonly HazardKind[] {
+  if (file?.metadata.changes !== undefined) return REVERT_HAZARDS;
+  const isPastState = from.kind === 'live' && from.source.asOfMs !== undefined;
+  return isPastState || run.resumed ? ['writeFails'] : [];
 }
 
 /** Sets up the guards and the counters, which the plan and the writes share. */
@@ -294,13 +306,13 @@ function trimsLists(spec: CopySpec, { keys }: OpenedSubtree, checkpoint: JobChec
   return keys.leftovers.size > 0 || checkpoint?.phase === 'removing';
 }
 
-/** A change archive restores the ACLs that the target had, so it needs no consent to widen access. */
+/** Returns undefined if the job needs no `WideningGuard`. */
 function createSourceParentCheck(
   run: TransferJobRun,
   { spec, opened }: PreparedCopy,
 ): WriteSubtreeOptions['hasPrivateSourceParent'] {
   const copiesAcls = run.options.acl && opened.source.acls;
-  if (run.options.refusesWidening !== true || !copiesAcls || run.report.restoresArchive) return undefined;
+  if (!copiesAcls || (run.hazards.accepts('widensAccess') && run.hazards.accepts('opensParent'))) return undefined;
   return (path) => hasPrivateParent(run, spec.from, opened, toSourcePath(spec.mappings, path));
 }
 
@@ -353,12 +365,13 @@ async function writeZnodes(
 ): Promise<UncopiedNodeSummary> {
   const { spec, opened, only, options, counters, checkpoint } = copy;
   const reused = canReusePlan(run, copy, plan) ? plan?.reusable : undefined;
-  const mode = chooseMode(run, spec, plan?.acceptsAcls === true);
+  if (run.options.planning !== undefined && !run.options.dryRun) run.atomicity = plan?.atomicity ?? 'unplanned';
+  const mode = chooseMode(run, spec);
   run.begin('running', only === null ? opened.nodesTotal : null, checkpoint?.nodes ?? 0);
 
   let missing = NONE_MISSING;
   if (!isCopyFinished(copy)) {
-    const hasPrivateSourceParent = plan?.acceptsWidening ? undefined : createSourceParentCheck(run, copy);
+    const hasPrivateSourceParent = createSourceParentCheck(run, copy);
     const pass = { counters, mode, differences: reused?.differences, hasPrivateSourceParent };
     const writing = writeSubtree(run, opened, { ...options, ...pass });
     missing = await finishAfter(writing, run.options.dryRun ? copy.exclusions : null);
@@ -373,9 +386,17 @@ async function writeZnodes(
 const canReusePlan = (run: TransferJobRun, copy: PreparedCopy, plan: CheckedPlan | null): boolean =>
   !mayAdvanceCounters(copy, plan) && !run.resumed;
 
-/** Records the number of the target's descendants, with which a mass deletion is recognized. */
+/** Records the number of the target's descendants. A plan also notes if the job would delete most of them. */
 function recordTargetSize(run: TransferJobRun, { spec, targetNodes }: PreparedCopy): void {
-  if (spec.removeExtra && run.report.counts.remove > 0) run.targetNodes = (targetNodes ?? countComparedZnodes(run)) - 1;
+  const deleted = run.report.counts.remove;
+  if (!spec.removeExtra || deleted === 0) return;
+
+  const total = (targetNodes ?? countComparedZnodes(run)) - 1;
+  run.targetNodes = total;
+  if (!run.options.dryRun || !isMostOfTarget({ deleted, total })) return;
+
+  const paths = run.report.firstDeleted.map((path) => toAbsolutePath(spec.to.path, path));
+  run.hazards.add([{ kind: 'deletesMost', count: deleted, paths, total }]);
 }
 
 /** Deletes the parents that an archived job has created. A review does not list them, so it keeps them. */
@@ -408,9 +429,10 @@ function classifyJob({ spec, opened }: PreparedCopy): CounterKeepingJob {
   return spec.kind === 'move' || opened.file?.metadata.changes === 'move' ? 'move' : 'copy';
 }
 
-function chooseMode({ options, deps }: TransferJobRun, { review }: CopySpec, acceptsAcls: boolean): WriteMode {
+function chooseMode({ options, atomicity }: TransferJobRun, { review }: CopySpec): WriteMode {
   if (review !== undefined) return review === 'list' ? { kind: 'review' } : { kind: 'reviewed', selection: review };
-  return { kind: options.dryRun && deps.planCheck !== undefined ? 'preview' : 'write', acceptsAcls };
+  if (options.dryRun) return { kind: options.planning ?? 'write' };
+  return { kind: atomicity === 'atomic' ? 'atomic' : 'write' };
 }
 
 const isConflict = (error: unknown): boolean => error instanceof UsageError && error.code === 'Exists';
@@ -443,59 +465,83 @@ async function assertNoPossibleRevert(run: TransferJobRun, copy: PreparedCopy): 
     );
   }, true);
 
-  await planWrites(dryRun, copy, { mode: chooseMode(run, spec, true), adaptStrategy });
+  await planWrites(dryRun, copy, { mode: chooseMode(run, spec), adaptStrategy });
   dryRun.report.flush();
   if (deletes) throw new UsageError('BadOptions', jobMessages.importWithoutVersions());
 }
 
-/** Plans the whole job for `deps.planCheck`. */
-async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<CheckedPlan> {
-  const { exclusions } = copy;
+/**
+ * Plans the whole job if it needs a plan, and decides about all its hazards at once.
+ *
+ * @returns Null for a job without a plan.
+ * @throws HazardRefusal, or the error with which the user has declined.
+ */
+async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<CheckedPlan | null> {
   const { file, nodesTotal } = copy.opened;
-  const { to } = copy.spec;
-  const check = run.deps.planCheck;
-  const unplanned = { acceptsAcls: check?.acceptsAcls ?? true };
-  if (run.options.dryRun) return unplanned;
-
-  const isEmpty = check !== undefined && (await isTargetEmpty(run, to));
+  const isEmpty = run.options.planning !== undefined && (await isTargetEmpty(run, copy.spec.to));
   const isQuick = file === undefined ? nodesTotal === 1 : file.nodes <= SMALL_FILE_ZNODES;
-  if (check === undefined || (isEmpty && !check.asks && !isQuick)) {
-    await exclusions?.finish(false);
-    return unplanned;
+  // A script that only streams into an empty target has no conflict to find, and would take twice as long.
+  const needsPlan = run.options.planning !== undefined && (!isEmpty || isQuick || run.hazards.asks);
+  if (!needsPlan) {
+    await copy.exclusions?.finish(false);
+    await run.hazards.settle();
+    return null;
   }
 
-  run.begin('checking', nodesTotal);
-  const readsEnsemble = !isEmpty || file === undefined;
-  const recorder = new DifferenceRecorder(to.path);
+  for (;;) {
+    const { plan, dryRun } = await makePlan(run, copy, !isEmpty || file === undefined);
+    const answer = await settlePlan(run, dryRun);
+    if (answer === null) return plan;
+
+    copy.decideStrayFiles?.(answer === 'avoid');
+    if (answer === 'accept') return { hasCountersToKeep: plan.hasCountersToKeep, atomicity: plan.atomicity };
+  }
+}
+
+async function makePlan(run: TransferJobRun, copy: PreparedCopy, readsEnsemble: boolean) {
+  const { spec, opened, exclusions } = copy;
+  run.begin('checking', opened.nodesTotal);
+
+  const recorder = new DifferenceRecorder(spec.to.path);
+  const atomicity = new AtomicityCheck(run, spec.to, spec.keepCounters);
   let conflict: JobNodeResult | undefined;
   const dryRun = run.createDryRun((items) => {
     conflict ??= items.find(({ action, reason }) => action === 'fail' && reason === 'exists');
     recorder.addResults(items);
-    check.onItems(items);
+    atomicity.addResults(items);
   }, readsEnsemble);
 
-  const mode = { kind: 'plan', acceptsAcls: check.acceptsAcls || check.asks } as const;
-  const pass = { mode, recorder, hasPrivateSourceParent: createSourceParentCheck(run, copy) };
+  const pass = {
+    mode: { kind: 'plan' },
+    recorder,
+    hasPrivateSourceParent: createSourceParentCheck(run, copy),
+  } as const;
+  // The job ends with the plan's error. Its report must also name the conflict, and the hazards that were found.
   const planned = await finishAfter(planWrites(dryRun, copy, pass), exclusions).finally(() => {
     dryRun.report.flush();
-    // The job ends with the plan's error, and its report must name the conflict too.
     if (conflict !== undefined) run.report.add(conflict);
+    run.hazards.add(dryRun.hazards.findings);
   });
-
   planned.finishPass();
 
-  const { report, warnings, targetNodes, counters } = dryRun;
-  const { refusal } = report;
-  if (refusal !== undefined && !check.asks) throw refusal;
+  const differences = recorder.finish();
+  const plan: CheckedPlan = {
+    hasCountersToKeep: planned.hasCountersToKeep,
+    atomicity: await atomicity.finish(dryRun.hazards.hasUnwritable),
+    ...(differences !== null && { reusable: { differences, counters: dryRun.counters } }),
+  };
+  return { plan, dryRun };
+}
 
-  const widensAccess = refusal !== undefined;
-  const { restoresArchive } = run.report;
-  const summary = { counts: report.counts, warnings, targetNodes, widensAccess, restoresArchive };
-  const acceptsAcls = (await check.confirm(summary)) || check.acceptsAcls;
+/** Returns the user's answer, or null if there was no question. After one, the plan may be outdated. */
+async function settlePlan(run: TransferJobRun, plan: TransferJobRun): Promise<HazardAnswer | null> {
+  const { warnings } = plan;
+  run.deps.onWarnings?.(warnings.filter(({ kind }) => !run.hazards.isUndecided(kind)));
 
-  const checked = { acceptsAcls, acceptsWidening: widensAccess, hasCountersToKeep: planned.hasCountersToKeep };
-  const differences = check.hasWaitedForUser === true ? null : recorder.finish();
-  return differences === null ? checked : { ...checked, reusable: { differences, counters } };
+  return run.hazards.settle(warnings).catch((error: unknown) => {
+    run.adoptDenials(plan);
+    throw error;
+  });
 }
 
 /** Counts the target's znodes, without those that no job deletes, such as ephemeral and excluded ones. */

@@ -4,7 +4,7 @@
  */
 
 import { encodeUtf8 } from '../../base/utf8.ts';
-import type { JobWarningKind } from '../../model/job-warnings.ts';
+import type { HazardKind } from '../../model/hazards.ts';
 import { compareInTraversalOrder, toAbsolutePath } from '../../model/relative-path.ts';
 import { escapeNonAscii } from '../../model/report-json.ts';
 import { throwIfCancelled } from '../../tasks/cancel.ts';
@@ -128,7 +128,7 @@ class RedactedExportWriter {
 
     const { path, kind } = record;
     const isRenamed = hasSecretInName(absolute.slice(absolute.lastIndexOf('/') + 1));
-    const warnings: JobWarningKind[] = [];
+    const warnings: HazardKind[] = [];
     if (isRenamed || value?.outcome === 'replaced') warnings.push('secretReplaced');
     if (value?.outcome === 'emptied') warnings.push('valueEmptied');
 

@@ -1,7 +1,7 @@
 /** The inputs of a redaction, for callers that must not load its parsers yet. */
 
 import type { CancelSignal } from '../../base/signal.ts';
-import type { JobWarningKind } from '../../model/job-warnings.ts';
+import type { HazardKind } from '../../model/hazards.ts';
 import type { NodeKind } from '../record.ts';
 
 /** What a redacted export needs to know besides the masks. */
@@ -15,11 +15,11 @@ export interface RedactedZnode {
   readonly path: string;
   readonly kind: NodeKind;
   readonly dataLength: number;
-  readonly warnings: JobWarningKind[];
+  readonly warnings: HazardKind[];
 }
 
 export interface ExportRedactionDeps extends RedactionRules {
   readonly signal: CancelSignal;
-  readonly report: { warn(kind: JobWarningKind, path: string): void };
+  readonly report: { warn(kind: HazardKind, path: string): void };
   readonly onNode?: (znode: RedactedZnode) => void;
 }

@@ -4,7 +4,7 @@ import { expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
 import { widensAccess } from '../../model/acl-comparison.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
 import type { Acl } from '../../model/acl.ts';
-import type { JobWarningKind } from '../../model/job-warnings.ts';
+import type { HazardKind } from '../../model/hazards.ts';
 import { getSessionPermissions } from './acl-rules.ts';
 
 /**
@@ -16,8 +16,8 @@ export function findAclWarnings(
   before: readonly Acl[] | null,
   after: readonly Acl[],
   session: SessionIdentities,
-): JobWarningKind[] {
-  const warnings: JobWarningKind[] = [];
+): HazardKind[] {
+  const warnings: HazardKind[] = [];
   const { admin, read, write } = getSessionPermissions(after, session);
   // The new ACL locks the session out only if it denies ADMIN, and also denies READ or WRITE. A session with ADMIN can
   // grant itself the missing permissions.

@@ -1,6 +1,6 @@
 /** Executes a whole write plan as one multi, so that either all of its writes are applied or none. */
 
-import { getErrorText, type MessageText } from '../../base/keyed-message.ts';
+import { getErrorText } from '../../base/keyed-message.ts';
 import type { MultiOp } from '../../client/api.ts';
 import { Op } from '../../client/op.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
@@ -23,7 +23,13 @@ import type { WritePlanStep, WriteStep } from './plan.ts';
 
 const MAX_ATTEMPTS = 4;
 const CONFLICT_CODES = ['BadVersion', 'NoNode', 'NodeExists', 'NotEmpty'];
-const NOT_WRITTEN = { kind: 'refused', action: 'leave', reason: 'changed', message: null, blocks: false } as const;
+export const NOT_WRITTEN = {
+  kind: 'refused',
+  action: 'leave',
+  reason: 'changed',
+  message: null,
+  blocks: false,
+} as const;
 
 export interface AtomicWriteDeps {
   readonly run: TransferJobRun;
@@ -33,12 +39,26 @@ export interface AtomicWriteDeps {
   readonly root: string;
 }
 
-const createChangedError = (path: string): UsageError =>
+export const createChangedError = (path: string): UsageError =>
   new UsageError('NothingWritten', jobMessages.changedAfterPreview({ path }));
-const createRefusedError = (cause: MessageText): UsageError =>
-  new UsageError('NothingWritten', jobMessages.multiRefused({ cause }));
 
-function toMultiOp({ path, act, leads, second }: WriteStep): MultiOp | null {
+/**
+ * What became of a multi.
+ * - conflict: another client has changed the znode at `path` since it was read.
+ * - rejected: the server has refused one of the writes.
+ * - lost: the multi was not applied in any attempt, because the connection failed each time.
+ */
+export type MultiResult =
+  | { readonly kind: 'applied'; readonly outcomes: readonly JobWriteOutcome[] }
+  | { readonly kind: 'conflict'; readonly path: string }
+  | { readonly kind: 'rejected' | 'lost'; readonly error: unknown };
+
+/** Becomes true while it is unknown whether the server has applied the multi. */
+export interface MultiState {
+  mayBeApplied: boolean;
+}
+
+export function toMultiOp({ path, act, leads, second }: WriteStep): MultiOp | null {
   if (leads || second) return null;
   if (act.kind === 'remove') return Op.delete(path, act.version);
   if (act.kind === 'change')
@@ -76,11 +96,23 @@ export async function writeAtomically(
     }
     obstacle ??= [...unplanned][0];
     if (obstacle !== undefined) throw createChangedError(toAbsolutePath(root, obstacle));
-    outcomes = writes.length === 0 ? [] : await sendMulti(deps, writes, state);
+
+    const result = await sendMulti(deps, writes, state);
+    if (result.kind === 'conflict') throw createChangedError(result.path);
+    if (result.kind !== 'applied') throw explainRejection(deps, writes, result.error);
+    outcomes = result.outcomes;
   } catch (error) {
     for (const step of writes) hooks.onFinalOutcome(step, NOT_WRITTEN, state.mayBeApplied);
     throw error;
   }
+  settleApplied(deps, writes, outcomes);
+}
+
+export function settleApplied(
+  { hooks }: AtomicWriteDeps,
+  writes: readonly WriteStep[],
+  outcomes: readonly JobWriteOutcome[],
+): void {
   writes.forEach((step, at) => {
     const outcome = outcomes[at] ?? NOT_WRITTEN;
     hooks.onFinalOutcome(step, outcome, true);
@@ -88,31 +120,47 @@ export async function writeAtomically(
   });
 }
 
-async function sendMulti(
+/** Returns the error that ends the job, and lets the job explain a denial. */
+export function explainRejection(
   { run, endpoint }: AtomicWriteDeps,
   writes: readonly WriteStep[],
-  state: { mayBeApplied: boolean },
-): Promise<readonly JobWriteOutcome[]> {
+  error: unknown,
+): UsageError {
+  const denied = isKeeperError(error, 'NoAuth') ? writes.find(({ path }) => path === error.path) : undefined;
+  if (denied !== undefined) run.noteDenial(endpoint, { action: DENIED_ACTIONS[denied.act.kind], path: denied.path });
+  return new UsageError('NothingWritten', jobMessages.multiRefused({ cause: getErrorText(error) }));
+}
+
+/** Sends the writes as one multi. After a lost reply, it is sent again only if it was not applied. */
+export async function sendMulti(
+  { run, endpoint }: AtomicWriteDeps,
+  writes: readonly WriteStep[],
+  state: MultiState,
+): Promise<MultiResult> {
+  if (writes.length === 0) return { kind: 'applied', outcomes: [] };
+
   const ops = writes.flatMap((step) => toMultiOp(step) ?? []);
   for (let attempt = 1; ; attempt++) {
     await run.step();
-    await assertUnchanged(endpoint, writes);
+    const changed = await findChanged(endpoint, writes);
+    if (changed !== undefined) return { kind: 'conflict', path: changed };
+
+    // Only creates need no read, so nothing else may have waited for the connection.
+    await endpoint.client();
     try {
       const { reply } = await endpoint.sendImmediately((client) => client.multi(ops));
-      return writes.map(() => createOutcomeForNewZnode(buildNewZnodeStat(reply.zxid)));
+      return { kind: 'applied', outcomes: writes.map(() => createOutcomeForNewZnode(buildNewZnodeStat(reply.zxid))) };
     } catch (error) {
       if (error instanceof KeeperError && CONFLICT_CODES.includes(error.code))
-        throw createChangedError(error.path ?? '/');
-      const denied = isKeeperError(error, 'NoAuth') ? writes.find(({ path }) => path === error.path) : undefined;
-      if (denied !== undefined)
-        run.noteDenial(endpoint, { action: DENIED_ACTIONS[denied.act.kind], path: denied.path });
-      if (classifyWriteError(error).kind === 'refused') throw createRefusedError(getErrorText(error));
+        return { kind: 'conflict', path: error.path ?? '/' };
+      if (classifyWriteError(error).kind === 'refused') return { kind: 'rejected', error };
       if (!(error instanceof ZooError) || !isRetryableError(error)) throw error;
+
       state.mayBeApplied = !error.retrySafe;
       const outcomes = state.mayBeApplied ? await readOutcomesAfterLostReply(endpoint, writes) : null;
-      if (outcomes !== null) return outcomes;
+      if (outcomes !== null) return { kind: 'applied', outcomes };
       state.mayBeApplied = false;
-      if (attempt === MAX_ATTEMPTS) throw createRefusedError(getErrorText(error));
+      if (attempt === MAX_ATTEMPTS) return { kind: 'lost', error };
     }
   }
 }
@@ -121,12 +169,16 @@ async function sendMulti(
  * The versions in a multi reveal neither a recreated znode nor a new ACL, so the stats are read just before it. Such a
  * change between that read and the multi is still missed.
  */
-async function assertUnchanged(endpoint: TransferEnsembleConnection, writes: readonly WriteStep[]): Promise<void> {
-  await endpoint.scheduler.map(writes, undefined, async ({ path, czxid, imaged }) => {
-    if (czxid === null) return;
+async function findChanged(
+  endpoint: TransferEnsembleConnection,
+  writes: readonly WriteStep[],
+): Promise<string | undefined> {
+  const isChanged = await endpoint.scheduler.map(writes, undefined, async ({ path, czxid, imaged }) => {
+    if (czxid === null) return false;
     const stat = await endpoint.read((client) => getStatIfReadable(client, path));
-    if (stat === null || (stat !== undefined && getStatVersionKey(stat) !== imaged)) throw createChangedError(path);
+    return stat === null || (stat !== undefined && getStatVersionKey(stat) !== imaged);
   });
+  return writes[isChanged.indexOf(true)]?.path;
 }
 
 /** Returns null if the multi was not applied. Other clients may have changed some znodes since it was sent. */

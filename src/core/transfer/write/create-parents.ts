@@ -11,13 +11,13 @@ import { ChangeArchive } from '../archive/change-archive.ts';
 import type { TransferJobRun } from '../run.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { isPrivateAcl } from './acl-rules.ts';
-import { createOpenBelowPrivateError } from './ignored-acls.ts';
 
 /**
  * The new znodes have no data, and inherit the ACL of the nearest existing ancestor, unless the job has `openAcl`. A dry
  * run only reports them.
  *
- * @throws UsageError BadOptions if that ACL is not known in full, AclNotAccepted if `openAcl` needs consent, or NoNode if the chroot is missing.
+ * @throws UsageError BadOptions if that ACL is not known in full, or NoNode if the chroot is missing.
+ * @throws HazardRefusal if `openAcl` needs consent.
  */
 export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeRef): Promise<void> {
   const endpoint = run.endpoint(to);
@@ -35,8 +35,10 @@ export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeR
     endpoint.readIdentities(),
   ]);
   const nearestAcl = head.absent === null ? head.acl : null;
-  if (refusesOpenParents(run) && (nearestAcl === null || isPrivateAcl(nearestAcl)))
-    throw createOpenBelowPrivateError(ancestors[firstMissing] ?? to.path);
+  // A script may have no plan. A plan and a dry run find the same hazard at the job's root.
+  const createsOpenParents = run.options.openAcl === true && !run.options.dryRun;
+  if (createsOpenParents && (nearestAcl === null || isPrivateAcl(nearestAcl)))
+    run.hazards.raise('opensParent', ancestors[firstMissing] ?? to.path);
 
   const ancestorAcl = run.options.openAcl === true ? OPEN_ACL : nearestAcl;
   const inherited = inheritAcl(ancestorAcl, listAuthenticatedIdentities(session));
@@ -59,10 +61,6 @@ export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeR
     run.createdParents.push(path);
   }
 }
-
-/** A script may have no plan. A dry run and a terminal find the same hazard at the job's root. */
-const refusesOpenParents = ({ options, deps }: TransferJobRun): boolean =>
-  options.openAcl === true && options.refusesWidening === true && !options.dryRun && deps.planCheck?.asks !== true;
 
 /** Deletes the ancestors with these czxids, unless they have been given data, another ACL or other children. */
 export async function deleteCreatedParents(

@@ -5,7 +5,8 @@
 
 import { maskDigestHashes } from '../../model/acl-comparison.ts';
 import { UsageError } from '../../model/errors.ts';
-import type { JobWarningKind } from '../../model/job-warnings.ts';
+import type { HazardKind } from '../../model/hazards.ts';
+import type { SkipReason } from '../../model/skip-reasons.ts';
 import type { TransferZnodeAction, TransferZnodeActionReason, PreviewedWrite } from '../api.ts';
 import type { WriteOptions } from '../options.ts';
 import type { NodeComparison, NodeDifference, NodeRecord } from '../record.ts';
@@ -23,7 +24,7 @@ export interface NodeWriteDecision {
   readonly blocks: boolean;
   /** Whether the whole job ends at this znode. */
   readonly stops: boolean;
-  readonly warnings?: JobWarningKind[] | undefined;
+  readonly warnings?: HazardKind[] | undefined;
   readonly review?: PreviewedWrite;
 }
 
@@ -197,10 +198,6 @@ export function createDecision(action: TransferZnodeAction): NodeWriteDecision {
   return { action, differences: [], reason: null, message: null, blocks: false, stops: false };
 }
 
-export function createSkipDecision(
-  reason: TransferZnodeActionReason,
-  message: string | null,
-  blocks: boolean,
-): NodeWriteDecision {
+export function createSkipDecision(reason: SkipReason, message: string | null, blocks: boolean): NodeWriteDecision {
   return { ...createDecision('leave'), reason, message, blocks };
 }

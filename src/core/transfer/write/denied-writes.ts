@@ -1,9 +1,10 @@
-/** Lets a dry run report the writes that the target's ACLs forbid. A real job sends them, and the server decides. */
+/** Lets a plan or a dry run report the writes that the target's ACLs forbid. */
 
 import { listAuthenticatedIdentities, type SessionIdentities } from '../../model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { getRelativeParent, isInRelativeSubtree } from '../../model/relative-path.ts';
 import type { JobNodeResult } from '../api.ts';
+import { compareNodeRecords } from '../record.ts';
 import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
 import { aclExposesData, getSessionPermissions, getStatedAcl } from './acl-rules.ts';
@@ -11,23 +12,32 @@ import { addReportWarnings } from './node-reports.ts';
 import { blocksWritesToChildren } from './plan-change.ts';
 import type { NodeWriteStrategy, WriteStrategyResult } from './strategy.ts';
 
-type Permission = 'create' | 'delete' | 'write' | 'admin';
+export type WritePermission = 'create' | 'delete' | 'write' | 'admin';
 /** Null if it is unknown. */
 type KnownAcl = readonly Acl[] | null;
 
+interface PredictorOptions {
+  readonly session: SessionIdentities;
+  readonly copiesAcls: boolean;
+  /** Whether the policy changes existing znodes. */
+  readonly overwrites: boolean;
+  /** Whether no job follows on this session. */
+  readonly isPreview: boolean;
+  /** Asks the server whether it really denies the write to a znode. The path is relative to the target. */
+  readonly isDenied: ((path: string, permission: WritePermission) => Promise<boolean>) | undefined;
+}
+
 export class DeniedWritePredictor {
+  readonly #options: PredictorOptions;
   readonly #session: SessionIdentities;
-  readonly #overwritesAcls: boolean;
-  readonly #isPreview: boolean;
   /** The ACLs that the parent of a missing or existing znode has during the job. */
   readonly #parentAcls = new WeakMap<ZnodeRecordOrSkippedEntry, readonly KnownAcl[]>();
   #skipsAclChecks = false;
+  #hasProbed = false;
 
-  /** @param isPreview Whether no job follows on this session. */
-  constructor(session: SessionIdentities, overwritesAcls: boolean, isPreview: boolean) {
-    this.#isPreview = isPreview;
-    this.#session = session;
-    this.#overwritesAcls = overwritesAcls;
+  constructor(options: PredictorOptions) {
+    this.#options = options;
+    this.#session = options.session;
   }
 
   async *observe(pairs: ZnodePairStream, readRootParentAcl: () => Promise<KnownAcl>): ZnodePairStream {
@@ -47,8 +57,42 @@ export class DeniedWritePredictor {
         } else if (parent?.path === getRelativeParent(pair.path) && parent.b !== null)
           this.#parentAcls.set(entry, this.#listAcls(parent));
       }
+      await this.#confirmFirstDenial(batch);
       yield batch;
     }
+  }
+
+  /** A server that allows one forbidden write does not check the ACLs for this session, so one probe decides for all. */
+  async #confirmFirstDenial(pairs: readonly ZnodeEntryPair[]): Promise<void> {
+    const { isDenied } = this.#options;
+    if (isDenied === undefined || this.#hasProbed) return;
+
+    for (const pair of pairs) {
+      const permission = this.#findLikelyDenial(pair);
+      if (permission === null) continue;
+
+      this.#hasProbed = true;
+      if (!(await isDenied(pair.path, permission))) this.#skipsAclChecks = true;
+      return;
+    }
+  }
+
+  /** Returns the missing permission for a write that the pair probably needs. The strategy has not decided yet. */
+  #findLikelyDenial({ a, b }: ZnodeEntryPair): WritePermission | null {
+    const source = asNodeRecord(a);
+    const current = asNodeRecord(b);
+    if (b === null) return source !== null && this.#isDeniedByParent(source, 'create') ? 'create' : null;
+    if (current === null || !this.#options.overwrites) return null;
+    if (a === null) return this.#isDeniedByParent(current, 'delete') ? 'delete' : null;
+    if (source === null) return null;
+
+    const lacksWrite = this.#denies(current.acl, 'write');
+    const lacksAdmin = this.#options.copiesAcls && this.#denies(current.acl, 'admin');
+    if (!lacksWrite && !lacksAdmin) return null;
+
+    const { differences } = compareNodeRecords(source, current, { kinds: false, acl: lacksAdmin });
+    if (lacksWrite && differences.includes('data')) return 'write';
+    return differences.includes('acl') ? 'admin' : null;
   }
 
   adapt(strategy: NodeWriteStrategy): NodeWriteStrategy {
@@ -66,15 +110,15 @@ export class DeniedWritePredictor {
         const report = strategy.reviewCreate?.(path, planned, want, acl, source) ?? planned;
         if (report.action !== 'create') return report;
         if (this.#isDeniedByParent(source, 'create')) return this.#deny(report, 'create');
-        const isUnknown = this.#isPreview && this.#parentAcls.get(source)?.[0] === null;
+        const isUnknown = this.#options.isPreview && this.#parentAcls.get(source)?.[0] === null;
         return addReportWarnings(report, isUnknown ? ['permissionUnknown'] : []);
       },
     };
   }
 
   /** A preview without credentials, as for a pull request, shows the changes that a job with credentials would make. */
-  #deny<Write extends Pick<JobNodeResult, 'action' | 'warnings'>>(write: Write, missing: Permission): Write {
-    if (this.#isPreview && listAuthenticatedIdentities(this.#session).length === 0)
+  #deny<Write extends Pick<JobNodeResult, 'action' | 'warnings'>>(write: Write, missing: WritePermission): Write {
+    if (this.#options.isPreview && listAuthenticatedIdentities(this.#session).length === 0)
       return { ...write, warnings: [...(write.warnings ?? []), 'needsAuth'] };
     const object = missing === 'create' || missing === 'delete' ? 'its parent' : 'the znode';
     const message = `this session has no ${missing.toUpperCase()} permission on ${object}`;
@@ -92,17 +136,20 @@ export class DeniedWritePredictor {
     this.#skipsAclChecks = admin === false && (read === false || hasHashes);
   }
 
-  #isDeniedByParent(entry: ZnodeRecordOrSkippedEntry, permission: Permission): boolean {
+  #isDeniedByParent(entry: ZnodeRecordOrSkippedEntry, permission: WritePermission): boolean {
     return this.#parentAcls.get(entry)?.every((acl) => this.#denies(acl, permission)) === true;
   }
 
   #listAcls({ a, b }: ZnodeEntryPair): KnownAcl[] {
     const current = asNodeRecord(b)?.acl ?? null;
-    const wanted = this.#overwritesAcls ? getStatedAcl(a) : null;
+    const wanted = this.#options.copiesAcls && this.#options.overwrites ? getStatedAcl(a) : null;
     return wanted === null || this.#denies(current, 'admin') ? [current] : [current, wanted];
   }
 
-  #findMissingPermission({ decision, want }: WriteStrategyResult, entry: ZnodeRecordOrSkippedEntry): Permission | null {
+  #findMissingPermission(
+    { decision, want }: WriteStrategyResult,
+    entry: ZnodeRecordOrSkippedEntry,
+  ): WritePermission | null {
     const { action, differences } = decision;
     if (action === 'remove') return this.#isDeniedByParent(entry, 'delete') ? 'delete' : null;
     const current = asNodeRecord(entry)?.acl ?? null;
@@ -117,7 +164,7 @@ export class DeniedWritePredictor {
     return hasChildren && blocksWritesToChildren(current, wanted, this.#session) ? 'write' : null;
   }
 
-  #denies(acl: KnownAcl, permission: Permission): boolean {
+  #denies(acl: KnownAcl, permission: WritePermission): boolean {
     // A server before 3.7 does not say whether the session is a superuser.
     if (acl === null || this.#session.reported === null || this.#skipsAclChecks) return false;
     // Only a session without ADMIN gets masked hashes.

@@ -15,6 +15,7 @@ import { toSkippedNodeMetadata, NodeReader, type NodeMetadataResult } from '../w
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { AncestorAclTracker } from './ancestor-acls.ts';
 import { writeAtomically } from './atomic-write.ts';
+import { writePlanAtomically } from './atomic-plan.ts';
 import { CreateBatcher } from './create-batcher.ts';
 import { CreatedZnodeJournalWriter } from './created-journal.ts';
 import { DeleteBatcher } from './delete-batcher.ts';
@@ -42,6 +43,8 @@ export interface ExecuteWritePlanOptions {
   /** Checks the new znodes. The strategy must have been adapted by it too. */
   readonly widening?: WideningGuard | undefined;
   readonly selection?: ReviewSelection | undefined;
+  /** Whether the job's plan fits in one transaction. */
+  readonly isAtomic?: boolean;
   /** Set if the pairs lack the znodes that the job's plan has found identical. */
   readonly differences?: PlannedDifferences | undefined;
   /** Set if the writes delete the source of a move. */
@@ -83,11 +86,16 @@ export async function executeWritePlan(
 
   try {
     const plan = planner.steps(isArchived ? limitLookahead(run, pairs) : pairs);
-    if (selection?.atomic === true) await writeAtomically({ run, endpoint, hooks, root: target.path }, plan, selection);
+    const atomicDeps = { run, endpoint, hooks, root: target.path };
+    if (selection?.atomic === true) await writeAtomically(atomicDeps, plan, selection);
+    else if (options.isAtomic === true)
+      await writePlanAtomically(atomicDeps, plan, (steps) =>
+        pushAll(run, pipeline, steps, counters).then(() => pipeline.drain()),
+      );
     else
       for await (const steps of prefetchBatches(plan)) {
         if (run.control.cancelled) await run.step();
-        if (run.deps.planCheck !== undefined) announceWarnings(run, target.path, steps);
+        if (run.options.planning !== undefined) announceWarnings(run, target.path, steps);
         await pushAll(run, pipeline, steps, counters);
         created?.throwFailure();
       }
@@ -118,7 +126,7 @@ async function createPlanner(
   before: UndoBeforeImageStore | null,
 ): Promise<TransferWritePlanner> {
   const { target, acls, from, counters } = options;
-  const strategy = run.options.isUndoable ? keepUnsavableZnodes(options.strategy) : options.strategy;
+  const strategy = run.options.isUndoable ? keepUnsavableZnodes(options.strategy, run.hazards.below(target.path)) : options.strategy;
 
   const endpoint = run.endpoint(target);
   // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that

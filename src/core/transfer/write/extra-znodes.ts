@@ -85,6 +85,11 @@ export class ExtraZnodeQueue {
   }
 }
 
+export const KEPT_EXTRA_ZNODE = {
+  reason: 'writesFailed',
+  message: 'extra znodes are deleted only after all other writes have succeeded',
+} as const;
+
 /** Makes a strategy report the extra znodes instead of deleting them. */
 export function keepExtraZnodes(strategy: NodeWriteStrategy): NodeWriteStrategy {
   return {
@@ -92,7 +97,7 @@ export function keepExtraZnodes(strategy: NodeWriteStrategy): NodeWriteStrategy 
     choose(path, a, b, isOwnChange) {
       const choice = strategy.choose(path, a, b, isOwnChange);
       return choice?.decision.action === 'remove'
-        ? skipZnode('writesFailed', 'extra znodes are deleted only after all other writes have succeeded', true)
+        ? skipZnode(KEPT_EXTRA_ZNODE.reason, KEPT_EXTRA_ZNODE.message, true)
         : choice;
     },
   };

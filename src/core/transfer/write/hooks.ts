@@ -1,12 +1,14 @@
 /** Records the outcome of each write in the job's report, in the job's log and in the undo history. */
 
 import { toAbsolutePath } from '../../model/relative-path.ts';
+import { isUnwritable } from '../../model/skip-reasons.ts';
 import type { JobNodeResult } from '../api.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { TransferJobRun } from '../run.ts';
 import { createNewZnodeJournalEntry } from './before-images.ts';
 import { MAX_UNDOABLE_CREATES_PER_JOB, type CreatedZnodeJournalWriter } from './created-journal.ts';
+import { describeUnwritable } from './node-reports.ts';
 import type { WritePipelineHooks } from './pipeline.ts';
 import type { NodeWriteReport, NoRequestPlanStep, WriteStep } from './plan.ts';
 import type { PlannedDifferences } from './planned-differences.ts';
@@ -155,6 +157,9 @@ function reportZnode(
   if (isLossyDeletion(report) && run.deps.before?.isArchive === true) run.report.warn('notRestorable', absolutePath);
 
   const leftOut = step.kind === 'note' && step.leftOut;
+  if (run.options.dryRun && isUnwritable(report, leftOut))
+    run.hazards.raise('writeFails', absolutePath, describeUnwritable(report));
+
   if (isListed(step, report, run.options.dryRun))
     run.report.add(toReportItem(step.relative, report, warnings), leftOut);
   else run.report.count(report.action, leftOut ? report.reason : null);

@@ -1,6 +1,6 @@
 /** Builds the report that a job emits for each znode. */
 
-import type { JobWarningKind } from '../../model/job-warnings.ts';
+import type { HazardKind } from '../../model/hazards.ts';
 import type { NodeRecord } from '../record.ts';
 import type { NodeWriteDecision } from './decide.ts';
 import type { NodeWriteReport, NoRequestPlanStep } from './plan.ts';
@@ -14,16 +14,6 @@ export const DEFAULT_SKIPPED_ZNODE_REPORT: NodeWriteReport = {
   dataLength: 0,
   exists: true,
 };
-
-/**
- * Returns true if the znode was skipped because it is ephemeral, a system znode, unreadable, deleted or excluded,
- * would expose a value, cannot be saved, or is an extra znode of a job with a failed write. Returns false if it was skipped because of a conflict.
- */
-export function isSkippedByRule({ reason }: NodeWriteReport): boolean {
-  const exposures = ['aclNotStated', 'exposesValue'];
-  const others = ['ephemeral', 'system', 'unreadable', 'vanished', 'notExported', 'excluded', 'writesFailed'];
-  return [...exposures, ...others, 'aclHidden'].includes(reason ?? '');
-}
 
 export function toNodeWriteReport(
   { action, plannedAction, differences, reason, message, warnings, review }: NodeWriteDecision,
@@ -69,7 +59,11 @@ export const ACL_REPAIR_DECISION: NodeWriteDecision = {
   stops: false,
 };
 
-export function addReportWarnings(note: NodeWriteReport, warnings: JobWarningKind[]): NodeWriteReport {
+/** Says why a znode cannot be written. */
+export const describeUnwritable = ({ reason, message }: NodeWriteReport): string =>
+  [reason, message].filter((part) => part !== null).join(': ');
+
+export function addReportWarnings(note: NodeWriteReport, warnings: HazardKind[]): NodeWriteReport {
   return warnings.length === 0 ? note : { ...note, warnings: [...(note.warnings ?? []), ...warnings] };
 }
 

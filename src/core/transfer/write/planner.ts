@@ -7,6 +7,7 @@
 import { expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
 import { OPEN_ACL } from '../../model/acl.ts';
 import type { UsageError } from '../../model/errors.ts';
+import { getSkipRule } from '../../model/skip-reasons.ts';
 import type { ZnodeBeforeImage } from '../api.ts';
 import { createWriteIntent, type DeferredNodeAction, type JobWriteIntent } from '../job-log.ts';
 import { toAbsolutePath, isInRelativeSubtree } from '../../model/relative-path.ts';
@@ -30,7 +31,6 @@ import {
 } from './before-images.ts';
 import { createConflictError, type NodeWriteDecision } from './decide.ts';
 import {
-  isSkippedByRule,
   SUBSTITUTE_ACL_REPORT,
   toNodeWriteReport,
   createReportOnlyStep,
@@ -221,7 +221,8 @@ export class TransferWritePlanner {
       this.#change(out, relative, note, want, now, hasChildren);
     else {
       if (action !== 'same') this.#stack.blockAll(note.reason);
-      out.steps.push(createReportOnlyStep(relative, note, decision.action === 'leave' && isSkippedByRule(note), false));
+      const isLeftOut = action === 'leave' && getSkipRule(note.reason).isByRule === true;
+      out.steps.push(createReportOnlyStep(relative, note, isLeftOut, false));
     }
   }
 

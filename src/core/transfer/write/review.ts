@@ -5,7 +5,7 @@
  */
 
 import type { Acl } from '../../model/acl.ts';
-import { needsExplicitSelection } from '../../model/job-warnings.ts';
+import { needsExplicitSelection } from '../../model/hazards.ts';
 import type { PreviewedWrite, ReviewSelection } from '../api.ts';
 import { hashAcl, hashNodeData } from '../hashes.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
@@ -68,6 +68,19 @@ function estimateMultiBytes(path: string, { decision, want }: WriteStrategyResul
   const act =
     want === null ? { kind: 'remove' as const, version: 0 } : { kind: 'create' as const, want, acl: want.acl ?? [] };
   return MULTI_OVERHEAD_BYTES + computeWriteRequestBytes(path, act);
+}
+
+/** Makes the strategy of a plan give only the size of each write in a multi. `root` is as for a review. */
+export function measureWrites(strategy: NodeWriteStrategy, root: string): NodeWriteStrategy {
+  return {
+    ...strategy,
+    choose(path, a, b, isOwnChange) {
+      const choice = strategy.choose(path, a, b, isOwnChange);
+      if (choice === null || !isWrite(choice)) return choice;
+      const review = { token: null, modifiedMs: null, multiBytes: estimateMultiBytes(`${root}/${path}`, choice) };
+      return { ...choice, decision: { ...choice.decision, review } };
+    },
+  };
 }
 
 /**

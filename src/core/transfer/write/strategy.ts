@@ -3,6 +3,7 @@
 import { toCanonicalAclKey, applyAclChange, expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
+import type { SkipReason } from '../../model/skip-reasons.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord, isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { LargeValueReader } from '../walk/node-reader.ts';
@@ -49,7 +50,7 @@ export interface NodeWriteStrategy {
   readonly acl: boolean;
 }
 
-export const skipZnode = (reason: string, message: string | null, blocks: boolean): WriteStrategyResult => ({
+export const skipZnode = (reason: SkipReason, message: string | null, blocks: boolean): WriteStrategyResult => ({
   decision: createSkipDecision(reason, message, blocks),
   want: null,
 });

@@ -4,10 +4,8 @@
  */
 
 import { decodeUtf8 } from '../../base/utf8.ts';
-import { jobMessages } from '../../messages/jobs.ts';
-import { UsageError } from '../../model/errors.ts';
-import { toAbsolutePath } from '../../model/relative-path.ts';
 import { findTableMetadataPath } from '../counters/application-numbers.ts';
+import type { RaiseHazardFn } from '../hazard-gate.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
 import type { NodeWriteDecision } from './decide.ts';
@@ -20,10 +18,7 @@ const METADATA_SIGNATURE = 'metadata format version: ';
 const MAX_VERSION_DIGITS = 10;
 
 export interface TableVersionRules {
-  /** The absolute path of the target. */
-  readonly root: string;
-  /** Whether an overwrite that leaves the versions unequal ends the job. Otherwise it only warns. */
-  readonly refusesOverwrite: boolean;
+  readonly raise: RaiseHazardFn;
   /** Whether the job raises the version of a table's `metadata` that has this state in the target. */
   readonly raisesVersion: (current: NodeRecord | null) => boolean;
 }
@@ -37,6 +32,8 @@ interface Table {
   readonly isOverwritten: boolean;
   /** The first replica's version that differs. Each table gets one warning. */
   warnedPath?: string;
+  /** Whether its overwrite has been raised as a hazard. */
+  isRaised?: true;
 }
 
 const overwritesData = ({ action, differences }: NodeWriteDecision): boolean =>
@@ -45,15 +42,15 @@ const overwritesData = ({ action, differences }: NodeWriteDecision): boolean =>
 /**
  * Adds the warning `tableVersionReset`. A table's `metadata` precedes its `replicas` in traversal order.
  *
- * @throws UsageError NotConfirmed from `choose`, if `refusesOverwrite` applies.
+ * @throws HazardRefusal from `choose` in a real job, for an overwrite that is not accepted.
  */
 export function guardTableVersions(strategy: NodeWriteStrategy, rules: TableVersionRules): NodeWriteStrategy {
   let table: Table | null = null;
 
-  function refuseOverwrite({ metadataPath }: Table): void {
-    if (!rules.refusesOverwrite) return;
-    const path = toAbsolutePath(rules.root, metadataPath);
-    throw new UsageError('NotConfirmed', jobMessages.tableVersionsUnequal({ path }));
+  function raiseOverwrite(overwritten: Table): void {
+    if (overwritten.isRaised) return;
+    overwritten.isRaised = true;
+    rules.raise('unequalTableVersions', overwritten.metadataPath);
   }
 
   function checkTable(decision: NodeWriteDecision, source: NodeRecord, current: NodeRecord | null, path: string): void {
@@ -61,7 +58,7 @@ export function guardTableVersions(strategy: NodeWriteStrategy, rules: TableVers
     if (table === null || !table.isOverwritten || table.matchesSource) return;
 
     // A move has no plan, so it must not wait for the replicas if the data already shows that this is a table.
-    if (source.stat !== null && hasMetadataSignature(source)) refuseOverwrite(table);
+    if (source.stat !== null && hasMetadataSignature(source)) raiseOverwrite(table);
   }
 
   /** Returns whether this replica gets its table's warning. */
@@ -70,7 +67,7 @@ export function guardTableVersions(strategy: NodeWriteStrategy, rules: TableVers
 
     const isOverwrite = table.isOverwritten || overwritesData(decision);
     if (!differsFromTable(source, table, isOverwrite)) return false;
-    if (isOverwrite) refuseOverwrite(table);
+    if (isOverwrite) raiseOverwrite(table);
 
     table.warnedPath ??= path;
     return table.warnedPath === path;

@@ -1,6 +1,7 @@
 /** Keeps a job with an undo from deleting the znodes that it cannot save. */
 
 import { isUnsavable } from '../../model/saving.ts';
+import type { RaiseHazardFn } from '../hazard-gate.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord, isSkippedEntry } from '../source.ts';
 import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
@@ -10,7 +11,7 @@ export const HIDDEN_ACL_MESSAGE = 'the digest hashes in the ACL are hidden, so t
 export const hasUnsavableAcl = ({ kind, aclMasked }: NodeRecord): boolean =>
   isUnsavable({ isEphemeral: kind === 'ephemeral', isReadable: true, aclMasked });
 
-export function keepUnsavableZnodes(strategy: NodeWriteStrategy): NodeWriteStrategy {
+export function keepUnsavableZnodes(strategy: NodeWriteStrategy, raise: RaiseHazardFn): NodeWriteStrategy {
   return {
     ...strategy,
     choose(path, a, b, isOwnChange) {
@@ -23,7 +24,7 @@ export function keepUnsavableZnodes(strategy: NodeWriteStrategy): NodeWriteStrat
       const revertsCreate = asNodeRecord(a)?.write?.action === 'create';
       // A preview without credentials stands for a job that has them, and that may see the hashes.
       const isForOtherLogin = choice.decision.warnings?.includes('needsAuth') === true;
-      return hasUnsavableAcl(b) && !revertsCreate && !isForOtherLogin
+      return hasUnsavableAcl(b) && !revertsCreate && !isForOtherLogin && !raise('hiddenAcl', path)
         ? skipZnode('aclHidden', HIDDEN_ACL_MESSAGE, false)
         : choice;
     },

@@ -6,9 +6,11 @@
 import { listAuthenticatedIdentities, type SessionIdentities } from '../../model/acl-rights.ts';
 import type { Acl } from '../../model/acl.ts';
 import { findAclRisksForMissingParents } from '../../model/inherited-acl.ts';
+import type { SkipReason } from '../../model/skip-reasons.ts';
+import type { RaiseHazardFn } from '../hazard-gate.ts';
 import { isSameNodeData, type NodeDifference, type NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
-import { addsReader, wouldExposeValue, type NodeWriteRefusal } from './acl-rules.ts';
+import { addsReader, wouldExposeValue } from './acl-rules.ts';
 import { addReportWarnings } from './node-reports.ts';
 import type { PrivateValueIndex } from './private-values.ts';
 import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
@@ -50,7 +52,7 @@ function findExposure(
   source: NodeRecord,
   current: NodeRecord,
   privateValues: PrivateValueIndex | null,
-): NodeWriteRefusal | null {
+): { readonly reason: SkipReason; readonly message: string } | null {
   const isUndo = source.write !== undefined;
   const writesData = differences.includes('data');
 
@@ -67,12 +69,11 @@ function findExposure(
   return isExposed ? { reason: 'aclNotStated', message: EXPOSED_BY_UPDATE } : null;
 }
 
-/** @param skips Whether to skip such a znode. Otherwise it only gets a warning. */
 export function guardUnstatedAcls(
   strategy: NodeWriteStrategy,
   privateValues: PrivateValueIndex | null,
   session: SessionIdentities,
-  skips: boolean,
+  raise: RaiseHazardFn,
 ): NodeWriteStrategy {
   return {
     ...strategy,
@@ -84,7 +85,7 @@ export function guardUnstatedAcls(
 
       const exposure = findExposure(choice.decision.differences, source, current, privateValues);
       if (exposure === null) return choice;
-      if (skips) return skipZnode(exposure.reason, exposure.message, false);
+      if (!raise('exposesValue', path)) return skipZnode(exposure.reason, exposure.message, false);
 
       const warnings = [...(choice.decision.warnings ?? []), 'exposesValue' as const];
       return { ...choice, decision: { ...choice.decision, warnings } };
@@ -94,7 +95,9 @@ export function guardUnstatedAcls(
       const inherits = !isSubstitute && want.defaultAcl === true;
       const exposure = inherits ? describeInheritedHarm(path, want, acl, privateValues) : null;
       const message = isSubstitute ? describeSubstituteHarm(source.acl, acl, session) : exposure;
-      if (skips && message !== null) return { ...planned, action: 'leave', reason: 'aclNotStated', message };
+      const isSkipped =
+        message !== null && !(isSubstitute ? raise('substituteAcl', path, message) : raise('exposesValue', path));
+      if (isSkipped) return { ...planned, action: 'leave', reason: 'aclNotStated', message };
 
       let report = planned;
       if (exposure !== null) report = addReportWarnings(planned, ['exposesValue']);

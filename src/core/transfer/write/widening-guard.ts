@@ -3,13 +3,11 @@
  * more, or if it creates an open znode below a parent that is private in the target but not in the source.
  */
 
-import { jobMessages } from '../../messages/jobs.ts';
 import { expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
 import { widensAccess } from '../../model/acl-comparison.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
-import { UsageError } from '../../model/errors.ts';
-import { formatWarningPaths } from '../../model/job-warnings.ts';
-import { getRelativeParent, isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
+import { getRelativeParent, isInRelativeSubtree } from '../../model/relative-path.ts';
+import type { RaiseHazardFn } from '../hazard-gate.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
@@ -17,14 +15,9 @@ import { getStatedAcl, isPrivateAcl } from './acl-rules.ts';
 import type { AncestorAclTracker } from './ancestor-acls.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 
-const MAX_EXAMPLES = 3;
-
 interface WideningGuardOptions {
-  /** The absolute path of the target. */
-  readonly root: string;
+  readonly raise: RaiseHazardFn;
   readonly session: SessionIdentities;
-  /** A dry run collects all such writes. A real job ends at the first. */
-  readonly dryRun: boolean;
   /** Reads whether the source's parent of a znode is private. An unknown parent is not. */
   readonly hasPrivateSourceParent: (path: string) => Promise<boolean>;
 }
@@ -37,16 +30,9 @@ export class WideningGuard {
   readonly #loadedParents = new Map<string | null, Promise<boolean>>();
   /** The missing open znodes whose parent is not private in the source. */
   readonly #candidates = new WeakSet<NodeRecord>();
-  readonly #found = { count: 0, paths: [] as string[] };
 
   constructor(options: WideningGuardOptions) {
     this.#options = options;
-  }
-
-  /** The error that ends a real job, or undefined if no write so far widens access. */
-  get refusal(): UsageError | undefined {
-    if (this.#found.count === 0) return undefined;
-    return new UsageError('AclNotAccepted', jobMessages.widensAccess({ paths: formatWarningPaths(this.#found) }));
   }
 
   /** Makes a strategy check each ACL that it replaces. That includes a write that is planned again after a conflict. */
@@ -60,7 +46,7 @@ export class WideningGuard {
         const current = asNodeRecord(b)?.acl;
         const wanted = choice.want?.acl;
         if (current && wanted && widensAccess(current, expandAuthSchemeAclEntries(wanted, this.#options.session)))
-          this.#add(path);
+          this.#options.raise('widensAccess', path);
         return choice;
       },
     };
@@ -87,9 +73,9 @@ export class WideningGuard {
     await Promise.all(lookups);
   }
 
-  /** @throws UsageError AclNotAccepted in a real job, if creating the znode widens access. */
+  /** @throws HazardRefusal in a real job, if creating the znode widens access. */
   checkCreate(path: string, source: NodeRecord, ancestors: AncestorAclTracker): void {
-    if (this.#candidates.has(source) && ancestors.hasPrivateParent(path)) this.#add(path);
+    if (this.#candidates.has(source) && ancestors.hasPrivateParent(path)) this.#options.raise('opensParent', path);
   }
 
   async #lookUpParent(path: string, source: NodeRecord): Promise<void> {
@@ -97,12 +83,5 @@ export class WideningGuard {
     const isPrivate = this.#loadedParents.get(parent) ?? this.#options.hasPrivateSourceParent(path);
     this.#loadedParents.set(parent, isPrivate);
     if (!(await isPrivate)) this.#candidates.add(source);
-  }
-
-  #add(path: string): void {
-    if (++this.#found.count <= MAX_EXAMPLES) this.#found.paths.push(toAbsolutePath(this.#options.root, path));
-
-    const refusal = this.#options.dryRun ? undefined : this.refusal;
-    if (refusal !== undefined) throw refusal;
   }
 }

@@ -244,12 +244,18 @@ async function hasRecords(archive: string): Promise<boolean> {
  */
 export async function settleAutomaticArchive(
   command: TransferCommand,
-  { state, progress: { counts } }: JobResult,
+  { state, failure, createdParents, progress: { counts } }: JobResult,
 ): Promise<TransferCommand | null> {
   const { task, hasAutomaticArchive, hasEarlierRun } = command;
   if (!hasAutomaticArchive || task.verb === 'export' || task.verb === 'diff' || task.archive === undefined)
     return command;
   let { archive } = task;
+  // A job saves its znodes before it sends its one transaction.
+  const isUnapplied = failure?.code === 'NothingWritten' || failure?.code === 'PlanIncomplete';
+  if (isUnapplied && !hasEarlierRun && createdParents === undefined) {
+    await rm(getPartialExportPath(archive), { force: true }).catch(() => undefined);
+    return null;
+  }
   if (state === 'done' && (await lstat(archive).catch(() => null)) === null) return null;
   if (state === 'done' && !hasEarlierRun && counts.remove === 0) {
     // A failed update may have written either the data or the ACL.

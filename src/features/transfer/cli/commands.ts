@@ -39,6 +39,7 @@ import {
   parseExclusionOptions,
 } from './exclude-option.ts';
 import { addExportCommand } from './export-command.ts';
+import { createHazardOptions, parseHazardOptions } from './hazard-options.ts';
 import { addTransferHelp, groupOptions } from './help.ts';
 import type {
   EnsembleSubtreeArgument,
@@ -86,12 +87,13 @@ export function addTransferCommands(
       .allowExcessArguments(false);
     if (['export', 'copy', 'diff'].includes(command.name())) command.addOption(createAllowReadOnlyOption());
     addTransferHelp(command, spec.hasTwoEnsembles);
-    for (const option of groupOptions([...spec.options, ...createSharedOptions(spec)])) command.addOption(option);
+    for (const option of groupOptions([...spec.options, ...createHazardOptions(verb), ...createSharedOptions(spec)]))
+      command.addOption(option);
     command.action((...values: unknown[]) => {
       // Commander passes the positional arguments, then the options, then the command itself.
       const positionals = values.slice(0, -2).flat().map(String);
       const options = command.opts<RawTransferOptions>();
-      const settings = toTransferSettings(options, env, spec.hasTwoEnsembles);
+      const settings = { ...toTransferSettings(options, env, spec.hasTwoEnsembles), ...parseHazardOptions(command) };
       onParsed({
         kind: 'transfer',
         task: applyPointInTimeOptions(
@@ -157,10 +159,6 @@ function addReadCommands(add: AddTransferCommand): void {
 }
 
 const createWriteOptions = (): Option[] => [
-  new Option(
-    '--accept-acl',
-    "write an ACL even if it widens the target's access, exposes a private value or is a substitute that locks out users",
-  ),
   new Option('--inherit-acl', "keep the ACLs of existing znodes, and give new znodes their parent's ACL"),
   createKeepCountersOption(),
   createNoKeepCountersOption(),
@@ -246,7 +244,7 @@ function addMoveCommand(add: AddTransferCommand): void {
         createPolicyOption(),
         ...createWriteOptions(),
         createNoArchiveOption(),
-        createYesOption('overwrite a ClickHouse table even if that leaves its versions unequal'),
+        createYesOption('has no effect, because a move asks nothing'),
         createDataDirOption(),
       ],
     },
@@ -369,7 +367,6 @@ function toTransferSettings(
     dryRun: options.dryRun === true,
     acl: options.acl && options.inheritAcl !== true,
     ...(options.inheritAcl === true ? { inheritAcl: true } : {}),
-    ...(options.acceptAcl && { acceptAcl: true }),
     ...(options.archive === false && { noArchive: true }),
     ...(options.saveLarge && { saveLarge: true }),
     ephemerals: options.ephemerals === true,

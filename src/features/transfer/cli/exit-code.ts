@@ -1,6 +1,8 @@
 /** Maps the result of a transfer job to the exit code of the command. */
 
 import { UsageError, type ZooError } from '#core/model/errors.ts';
+import { failsDryRun } from '#core/model/hazards.ts';
+import { countExpectedSkips, isWrittenWithoutAcl } from '#core/model/skip-reasons.ts';
 import { failsComparison } from '#core/model/strict-comparison.ts';
 import type { JobNodeResult, JobResult } from '#core/transfer/api.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
@@ -16,11 +18,6 @@ export const EXIT_TRANSFER_INCOMPLETE = 1;
 const EXIT_STOPPED = 3;
 /** The exit code of a job that stopped early and cannot be resumed. */
 export const EXIT_TRANSFER_FAILED = 4;
-
-/** The reasons for which skipping a znode is documented behavior. Such skips do not count as errors. */
-const EXPECTED_SKIP_REASONS = ['ephemeral', 'system', 'vanished', 'excluded', 'hasChildren'];
-/** A filtered deletion skips matches for these reasons by design. */
-const EXPECTED_MATCH_SKIP_REASONS = [...EXPECTED_SKIP_REASONS, 'changed', 'newest', 'inUse', 'age'];
 
 /** The error codes that indicate invalid usage, provided that the job has not written anything. */
 const USAGE_CODES = [
@@ -38,6 +35,7 @@ const USAGE_CODES = [
   'AlreadyRunning',
   'LogMismatch',
   'NotInFile',
+  'NothingWritten',
   'NoNode',
 ];
 
@@ -84,7 +82,7 @@ export function getTransferExitCode(input: TransferExitCodeInput): number {
   if (dryRun && end.failure?.code === 'BadOptions') return EXIT_USAGE;
 
   if (end.state === 'stopped' || end.state === 'cancelled') return getEarlyStopExitCode(input);
-  if (end.refusal !== undefined) return EXIT_TRANSFER_INCOMPLETE;
+  if (failsDryRun(end.hazards)) return EXIT_TRANSFER_INCOMPLETE;
   return hasFoundDifferences(input) || isIncomplete(input) || end.mayMixStates ? EXIT_TRANSFER_INCOMPLETE : EXIT_DONE;
 }
 
@@ -118,15 +116,9 @@ function hasFoundDifferences({ end, isDiff, isStrict }: TransferExitCodeInput): 
 /** Whether a znode failed, was written without its ACL, or was skipped unexpectedly. */
 function isIncomplete({ end, isFilteredDeletion, skipped, withoutAcl }: TransferExitCodeInput): boolean {
   const { counts, leftOut } = end.progress;
-  const expectedReasons = isFilteredDeletion ? EXPECTED_MATCH_SKIP_REASONS : EXPECTED_SKIP_REASONS;
-  const expectedSkips = expectedReasons.reduce((sum, reason) => sum + (leftOut[reason] ?? 0), 0);
+  const expectedSkips = countExpectedSkips(leftOut, isFilteredDeletion);
 
   return counts.fail > 0 || withoutAcl > 0 || counts.leave > expectedSkips + skipped;
-}
-
-/** Returns whether the znode was transferred but its ACL could not be read or set. */
-function isWithoutAcl({ action, reason }: JobNodeResult): boolean {
-  return (action === 'create' || action === 'change') && (reason === 'aclMasked' || reason === 'aclNotSet');
 }
 
 /** The numbers of znodes that `--policy skip` skipped, and of those that were written without their ACL. */
@@ -142,7 +134,7 @@ export function countIncompleteNodes(
 ): void {
   if ('policy' in task && task.policy === 'skip')
     count.skipped += items.filter(({ action, reason }) => action === 'leave' && reason === 'exists').length;
-  count.withoutAcl += items.filter(isWithoutAcl).length;
+  count.withoutAcl += items.filter(isWrittenWithoutAcl).length;
 }
 
 /**

@@ -126,6 +126,10 @@ export async function addFailureHints(
     const message = `${result.failure.message} (--no-keep-counters). For a znode that exists already, use --keep-counters`;
     return { ...result, failure: new UsageError(result.failure.code, message) };
   }
+  if (result.failure?.code === 'NothingWritten') {
+    const message = `${result.failure.message}. Nothing was written. Use --keep-going to write the other znodes`;
+    return { ...result, failure: new UsageError(result.failure.code, message) };
+  }
   if (result.failure?.code === 'TooManyCounterSteps') {
     const message = `${result.failure.message}. Use --keep-counters to take those steps, or --no-keep-counters to reset it`;
     return { ...result, failure: new UsageError(result.failure.code, message) };

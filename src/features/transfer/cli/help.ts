@@ -1,6 +1,7 @@
 /** The examples and notes in the help of the transfer commands. */
 
 import type { Command, Option } from 'commander';
+import { HAZARD_OPTIONS } from '#core/model/hazards.ts';
 import { addHelpExamples, type HelpExample } from '#app/shared/cli/help-examples.ts';
 
 const EXAMPLES: Readonly<Record<string, readonly HelpExample[]>> = {
@@ -46,23 +47,25 @@ set an option for only one ensemble, append -from or -to, as in --ca-to.
 `;
 
 const EXIT_CODES = `Exit codes: 0 success, 1 some znodes failed or were skipped unexpectedly,
-2 usage error, 3 stopped early (run it again, with --resume if it had made
-progress), 4 stopped and cannot be resumed, 130 interrupted.`;
+2 usage error or refused, 3 stopped early (run it again, with --resume if it had
+made progress), 4 stopped and cannot be resumed, 130 interrupted.`;
 
 const DIFF_EXIT_CODES = `Exit codes: 0 no visible differences, 1 differences found, some znodes are
 unreadable, have hidden digest hashes or, with --strict, could not be compared
 in full, 2 usage error, 4 stopped early, 130 interrupted.`;
 
 const ADVANCED_FLAGS = new Set(
-  `--accept-acl --inherit-acl --no-acl --keep-counters --archive --no-archive --skip-ignored --subpath --allow-edited
+  `--inherit-acl --no-acl --keep-counters --archive --no-archive --skip-ignored --subpath --allow-edited
   --no-keep-counters --document --resume --restart --rate --timeout --jute-maxbuffer --data-dir --identity --undo-session
   --include-in-use --no-skip-ignored`.split(/\s+/),
 );
 
+const isAdvanced = (flag: string): boolean => ADVANCED_FLAGS.has(flag) || Object.hasOwn(HAZARD_OPTIONS, flag);
+
 /** Moves the options that few commands need under their own heading. */
 export const groupOptions = (options: readonly Option[]): Option[] =>
   options
-    .map((option) => (ADVANCED_FLAGS.has(option.long ?? '') ? option.helpGroup('Advanced options:') : option))
+    .map((option) => (isAdvanced(option.long ?? '') ? option.helpGroup('Advanced options:') : option))
     // The headings follow the order of their first options.
     .sort((a, b) => Number(a.helpGroupHeading !== undefined) - Number(b.helpGroupHeading !== undefined));
 

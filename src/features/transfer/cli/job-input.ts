@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { Readable } from 'node:stream';
 import { UsageError } from '#core/model/errors.ts';
 import type { ConsistencyMode } from '#core/model/export-consistency.ts';
+import { listAcceptedHazards, REVERT_HAZARDS, type AcceptingOption, type HazardKind } from '#core/model/hazards.ts';
 import { Trash } from '#platform/files/trash.ts';
 import { wrapOutputWithDraft } from '#platform/transfer/draft-output.ts';
 import { createFolderExportOutput, rejectNonEmptyFolder } from '#platform/transfer/folder-output.ts';
@@ -48,12 +49,23 @@ export function toTransferJobOptions(command: TransferCommand): JobOptions {
     nodesPerSecondMax: rate,
     // A dry run has no automatic archive.
     ...(dryRun && !settings.noArchive && { isUndoable: true }),
-    ...(isSavingUndecided(command) && { refusesLargeValues: true }),
-    refusesUnequalVersions: !('yes' in task && task.yes),
-    ...(!settings.acceptAcl && { refusesWidening: true }),
+    accepts: listCommandAcceptances(command),
+    ...((task.verb === 'import' || task.verb === 'copy') && { planning: dryRun ? 'preview' : 'plan' }),
     ...(task.verb !== 'move' && task.verb !== 'delete' && pickExclusionOptions(task)),
     ...(acl || inheritAcl ? {} : { openAcl: true }),
   };
+}
+
+/** Returns the hazards that the command's options accept. */
+export function listCommandAcceptances(command: TransferCommand): HazardKind[] {
+  const { task, settings } = command;
+  const options: AcceptingOption[] = [...(settings.hazardOptions ?? [])];
+  if ('yes' in task && task.yes === true) options.push('--yes');
+  if ('skipIgnored' in task && task.skipIgnored === false) options.push('--no-skip-ignored');
+  if (!isSavingUndecided(command)) options.push('--save-large');
+
+  const undoesSession = task.verb === 'copy' && task.from.past?.undoSession !== undefined;
+  return [...listAcceptedHazards(options), ...(undoesSession ? REVERT_HAZARDS : [])];
 }
 
 /**

@@ -6,6 +6,7 @@ import { isUncomparedKind } from '#core/model/job-warnings.ts';
 import { formatJsonLine } from '#core/model/report-json.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { JobResult, JobProgress } from '#core/transfer/api.ts';
+import { toHazardJson } from './hazard-list.ts';
 import type { TransferReport } from './text-report.ts';
 import { listPrintableJobWarnings } from './format-warnings.ts';
 
@@ -44,6 +45,8 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         ...(error !== null && { error }),
         progress,
         ...(warnings.length > 0 && { warnings }),
+        ...(end.hazards !== undefined && { hazards: end.hazards.map(toHazardJson) }),
+        ...(state === 'done' && end.atomicity !== undefined && { atomic: end.atomicity === 'atomic' }),
         ...(end.denials !== undefined && { denials: end.denials.map(({ text }) => text) }),
         ...(Object.keys(uncompared).length > 0 && { uncompared }),
         ...(end.ignored !== undefined && { ignored: end.ignored }),

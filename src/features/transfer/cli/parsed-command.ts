@@ -8,6 +8,7 @@ import type { ConnectionAccessArguments } from '#app/connections/cli/access/acce
 import type { PointInTimeArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 import type { EnsembleTarget } from '#app/connections/contract/target.ts';
 import type { AuthArgument } from '#app/shared/cli/arguments.ts';
+import type { HazardOption } from '#core/model/hazards.ts';
 import type { IgnoredField } from '#core/model/ignored-fields.ts';
 
 /**
@@ -105,8 +106,8 @@ export interface TransferCommandSettings {
    * only if `acl` is false.
    */
   readonly inheritAcl?: true;
-  /** See `WritePlanCheck.acceptsAcls` and `JobOptions.refusesWidening`. */
-  readonly acceptAcl?: true;
+  /** The given options that only accept hazards. */
+  readonly hazardOptions?: readonly HazardOption[];
   readonly noArchive?: true;
   readonly saveLarge?: true;
   readonly ephemerals: boolean;

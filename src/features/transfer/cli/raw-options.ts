@@ -26,7 +26,6 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   /** False if `--no-archive` is given. */
   readonly archive?: string | false;
   readonly saveLarge?: true;
-  readonly acceptAcl?: true;
   readonly includeInUse?: true;
   readonly counters?: true;
   readonly patch?: true;

@@ -8,6 +8,7 @@ import { existsSync } from 'node:fs';
 import type { Logger } from '#core/base/logger.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { HazardRefusal } from '#core/model/hazard-refusal.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { STANDARD_STREAM_ARGUMENT } from '#platform/transfer/standard-streams.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
@@ -21,18 +22,18 @@ import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
 import { assertArchiveIsNew, getArchiveFile, summarizeArchive, type ArchiveSummary } from './archive.ts';
 import { abandonEarlierJob, addAutomaticArchive, restartJob, settleAutomaticArchive } from './automatic-archive.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
-import { undoesSession } from './confirm-mass-deletion.ts';
-import { createPlanCheck } from './confirm-plan.ts';
 import { DeletedZnodeList } from './deleted-znodes.ts';
 import { addFailureHints, describeUnprovedResult, formatConflictAdvice } from './failure-hints.ts';
 import { confirmFilteredDeletion } from './filtered-delete.ts';
 import { listCounterWarnings } from './format-counters.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import { chooseExitCode, countIncompleteNodes, hasStoppedOnConflict, type IncompleteNodeCounts } from './exit-code.ts';
+import { formatHazardList, toHazardJson } from './hazard-list.ts';
+import { createHazardPrompt } from './hazard-prompt.ts';
 import { listenForTerminationSignals } from './interruption.ts';
 import { openJobFolderOrWarn, type TransferJobFolder } from './job-folder.ts';
 import { createJsonTransferReport } from './json-report.ts';
-import { createFolderPrompts, listGitWarnings } from './local-files.ts';
+import { listGitWarnings } from './local-files.ts';
 import { openMoveStartFile } from './move-start.ts';
 import { createTransferProgressLine } from './progress.ts';
 import { chooseSaving, isSavingUndecided, listLargeValueWarnings, withSavedLargeValues } from './saving-choice.ts';
@@ -43,7 +44,6 @@ import {
   createJobWarningPrinter,
   listCautions,
   listFilterWarnings,
-  listMassDeletionWarnings,
   listSkippedAclHints,
   listWarningsBeforeTransferWrites,
   type JobWarningPrinter,
@@ -54,7 +54,7 @@ import { createUnencodedValueCheck } from './unencoded-values.ts';
 import { verifyResumedJob } from './verify-resumed.ts';
 import { removeUndoRecord, saveUndoRecord } from './undo-records.ts';
 import { bindEnsembles } from './bind-ensembles.ts';
-import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
+import { formatJsonError, type ErrorReporter } from '#app/shared/cli/report-error.ts';
 
 export interface TransferCliRunOptions {
   readonly command: TransferCommand;
@@ -113,15 +113,27 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
     }
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const failure = { code: error.code, message: error.message };
-    options.reportError(error, { type: 'end', state: 'refused', resumable: false, failure });
+    reportRefusal(error, options);
     return EXIT_USAGE;
   }
 }
 
+function reportRefusal(error: UsageError, { command, reportError, stdout, stderr }: RunOptions): void {
+  const end = {
+    type: 'end',
+    state: 'refused',
+    resumable: false,
+    failure: { code: error.code, message: error.message },
+  };
+  if (!(error instanceof HazardRefusal)) return reportError(error, end);
+
+  stderr(formatHazardList(`the ${command.task.verb} was refused`, error.findings));
+  if (command.settings.json) stdout(formatJsonError(error, { ...end, hazards: error.findings.map(toHazardJson) }));
+}
+
 /** Whether a question has ended a job before its first write. */
 const isRefusal = (error: unknown): error is UsageError =>
-  error instanceof UsageError && ['NotConfirmed', 'LargeValues'].includes(error.code);
+  error instanceof UsageError && ['NotConfirmed', 'LargeValues', 'PlanIncomplete'].includes(error.code);
 
 async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions): Promise<number> {
   await confirmIfDeleting(sides, options.terminal);
@@ -209,13 +221,12 @@ function printWarningsAndFailure(
   hasArchive: boolean,
 ): void {
   const { task, settings } = command;
-  const { state, failure } = jobResult;
-  warnings.printTotals(jobResult.warnings ?? []);
+  const { state, failure, hazards = [] } = jobResult;
+  warnings.printTotals((jobResult.warnings ?? []).filter(({ kind }) => !hazards.some((each) => each.kind === kind)));
   if (task.verb === 'move' && (state === 'done' || jobResult.progress.counts.create > 0))
     warnings.printMoveCaveats(jobResult.counters);
   if (!settings.quiet)
     for (const text of [
-      ...listMassDeletionWarnings(command, jobResult),
       ...listLargeValueWarnings(command, jobResult),
       ...listFilterWarnings(command, jobResult),
       ...(task.verb === 'move' ? [] : listCounterWarnings(command, jobResult.counters)),
@@ -225,8 +236,9 @@ function printWarningsAndFailure(
   if (!settings.quiet) for (const text of listCautions(command, jobResult, hasArchive)) stderr(`zooscope: ${text}\n`);
   for (const text of listSkippedAclHints(command, jobResult)) stderr(`zooscope: ${text}\n`);
   for (const text of describeUnprovedResult(task, jobResult)) stderr(`zooscope: ${text}\n`);
-  if (jobResult.refusal !== undefined) stderr(`zooscope: ${toSingleLine(jobResult.refusal.message)}\n`);
-  if (failure !== null && state === 'stopped')
+  if (hazards.length > 0)
+    stderr(formatHazardList(settings.dryRun ? 'a script would be refused' : `the ${task.verb} was refused`, hazards));
+  if (failure !== null && state === 'stopped' && !(failure instanceof HazardRefusal))
     stderr(`zooscope: ${toSingleLine(failure.message)}${formatConflictAdvice(command, jobResult, hasArchive)}\n`);
 }
 
@@ -311,12 +323,6 @@ function createTextReport(
   return createTextTransferReport({ task, dryRun: settings.dryRun, hasEarlierRun, isTty, write });
 }
 
-/** Like any undo, `--undo-session` restores the ACLs that the target had, so it may widen access. */
-const chooseJobOptions = (command: TransferCommand) => ({
-  ...toTransferJobOptions(command),
-  ...(command.settings.acl && undoesSession(command.task) && { refusesWidening: false }),
-});
-
 async function executeJob(
   sides: TransferSourceAndTarget,
   options: RunOptions,
@@ -338,16 +344,20 @@ async function executeJob(
 
   const undoId = folder === null ? undefined : await saveUndoRecord(folder.home, folder.folder, command);
   const moveStart = await openMoveStartFile(folder?.home ?? options.dataDirectory, command);
-  const isResuming = isResumedRun(command, folder);
+  const prompt = createHazardPrompt(command, options.terminal, isResumedRun(command, folder));
 
-  const job: JobHandle = createJob(jobSpec, chooseJobOptions(command), {
+  const job: JobHandle = createJob(jobSpec, toTransferJobOptions(command), {
     clock: nodeJsClock,
     tools: nodeJsTransferPlatformUtils,
     log: folder?.log ?? null,
     before: null,
     moveStart,
-    ...createFolderPrompts(command, options.terminal, progressDisplay.hideDuring),
-    planCheck: createPlanCheck(options, warnings, progressDisplay.hideDuring, isResuming, unencoded),
+    askAboutHazards:
+      prompt &&
+      ((findings) => {
+        warnings.markPrinted(findings);
+        return progressDisplay.hideDuring(() => prompt(findings));
+      }),
     onItems(items: readonly JobNodeResult[]) {
       countIncompleteNodes(count, task, items);
       deleted.addResults(task, items);
@@ -415,6 +425,10 @@ async function settleArchive(
   return { ...archive, ...(undoId !== undefined && { undoId }) };
 }
 
+function printDenials({ denials = [] }: JobResult, { stderr }: RunOptions): void {
+  for (const { text } of denials) stderr(`zooscope: ${text}\n`);
+}
+
 async function reportJobEnd(
   sides: TransferSourceAndTarget,
   options: RunOptions,
@@ -426,7 +440,10 @@ async function reportJobEnd(
 
   const exitCode = chooseExitCode(command, ended, interrupted, count);
   const archive = await settleArchive(options, folder, ended, isRefusal(ended.failure) ? EXIT_USAGE : exitCode);
-  if (isRefusal(ended.failure)) throw ended.failure;
+  if (isRefusal(ended.failure)) {
+    printDenials(ended, options);
+    throw ended.failure;
+  }
   const jobResult = await addFailureHints(ended, sides, command);
 
   // Keep the job's folder for --resume only if the job has recorded some progress. Otherwise there is nothing to
@@ -437,6 +454,7 @@ async function reportJobEnd(
   const hasStarted = !settings.dryRun && Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);
   if (settings.json || exitCode !== EXIT_USAGE || hasStarted)
     report.end(jobResult, keep, archive, settings.dryRun && !settings.json ? undefined : deleted);
+  else printDenials(jobResult, options);
   printWarningsAndFailure(jobResult, warnings, options, archive !== null);
 
   // A job that its plan has stopped at a conflict replaces no earlier one.

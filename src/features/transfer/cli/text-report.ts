@@ -3,7 +3,11 @@
  */
 
 import { formatByteSize, formatCount, formatElapsedTime } from '#core/base/units.ts';
-import { countUncompared, formatWarningPaths, type JobWarningKind } from '#core/model/job-warnings.ts';
+import type { Atomicity } from '#core/model/atomicity.ts';
+import { labelHazard } from '#core/model/hazard-refusal.ts';
+import type { HazardKind } from '#core/model/hazards.ts';
+import { getSkipRule } from '#core/model/skip-reasons.ts';
+import { countUncompared, formatWarningPaths, isUncomparedKind } from '#core/model/job-warnings.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatPatch, type PatchLabels } from '#core/model/format-patch.ts';
 import { failsComparison } from '#core/model/strict-comparison.ts';
@@ -42,25 +46,9 @@ export interface TextTransferReportOptions {
   readonly write: (text: string) => void;
 }
 
-/** Znodes skipped for these reasons are counted but not listed. */
-const UNLISTED_SKIP_REASONS = ['ephemeral', 'system', 'vanished', 'newest', 'excluded'];
 /** A znode that failed for one of these reasons is certainly unchanged. */
 const REFUSAL_REASONS = ['NoAuth', 'exists', 'tooBig'];
-const SKIP_REASON_LABELS: Readonly<Record<string, string>> = {
-  vanished: 'deleted during the run',
-  below: 'below a skipped or failed znode',
-  hasChildren: 'with remaining descendants',
-  newest: 'kept as newest',
-  inUse: 'in use',
-  unparsed: 'with data that could not be parsed',
-  hashHidden: 'with a hidden digest hash',
-  age: 'with a descendant that fails the age condition',
-  aclNotStated: 'without a safe ACL',
-  aclHidden: 'with a hidden ACL',
-  writesFailed: 'not deleted because another write failed',
-  notExported: 'possibly unreadable during the export',
-};
-const UNCOMPARED_REASONS: Partial<Record<JobWarningKind, string>> = {
+const UNCOMPARED_REASONS: Partial<Record<HazardKind, string>> = {
   aclNotCompared: 'digest hashes are hidden without ADMIN permission',
   childrenNotCompared: 'the export may lack children that it could not read',
   dataNotCompared: 'the file or folder does not store the data of this znode',
@@ -76,22 +64,19 @@ const PATCH_LABELS: PatchLabels = {
   document: (number) => `document ${number}`,
 };
 
-const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
-  lockout: 'locks this session out',
-  possibleLockout: 'may lock this session out',
-  widensAccess: 'more permissive ACL',
-  widerThanParent: 'more permissive than its parent',
-  exposesValue: 'may expose a private value',
-  needsAuth: 'needs credentials',
-  permissionUnknown: 'permission not checked',
-  strayFile: 'stray file',
-  lineEndings: 'only line endings',
-  tableVersionReset: 'altered ClickHouse table',
-  counterReset: 'resets a sequence counter',
-  inUse: 'in use',
-  heldLock: 'lock or election',
-  applicationData: 'application data',
-  notRestorable: 'not fully restorable',
+const STEPWISE_REASONS: Readonly<Record<Exclude<Atomicity, 'atomic'>, string>> = {
+  unplanned: 'a job into an empty target has no plan',
+  resumed: 'the job was resumed',
+  incomplete: 'some znodes cannot be written',
+  move: 'it is a move',
+  counters: 'all sequence counters are kept',
+  rate: 'the job has a rate limit',
+  acl: 'a transaction cannot set an ACL',
+  mode: 'a transaction cannot create a container or TTL znode',
+  size: 'the change is too large for one transaction',
+  quota: 'the server does not enforce a hard quota within a transaction',
+  conflicts: 'another client kept changing the znodes',
+  rejected: 'the server did not apply the transaction',
 };
 
 /** Creates a report that writes plain text lines. */
@@ -198,11 +183,11 @@ function isListedSkip({ reason }: JobNodeResult, task: TransferOperationAndOpera
   // The user needs to know which descendant has kept a whole match.
   const skipsSubtrees = task.verb === 'delete' && task.where?.subtrees === true;
   if (reason === 'excluded') return dryRun || skipsSubtrees;
-  return !UNLISTED_SKIP_REASONS.includes(reason ?? '') || (skipsSubtrees && reason === 'ephemeral');
+  return !getSkipRule(reason).isUnlisted || (skipsSubtrees && reason === 'ephemeral');
 }
 
 function listItemWarnings({ warnings = [] }: JobNodeResult): string[] {
-  return warnings.flatMap((kind) => ITEM_WARNINGS[kind] ?? []);
+  return warnings.filter((kind) => !isUncomparedKind(kind)).map((kind) => labelHazard(kind).text);
 }
 
 /**
@@ -252,6 +237,7 @@ function formatSummary(end: JobResult, options: TextTransferReportOptions, isRes
   return [
     ...formatOutcome(end, options),
     ...(dryRun ? formatFilterPreview(end) : []),
+    ...formatAtomicity(end),
     ...formatParents(end, dryRun),
     ...(end.denials ?? []).map(({ text }) => `  ${text}`),
     ...formatSkipReasons(end),
@@ -275,6 +261,12 @@ function formatFilterPreview({ filterPreview }: JobResult): string[] {
   ];
 }
 
+function formatAtomicity({ state, atomicity, progress: { counts } }: JobResult): string[] {
+  if (state !== 'done' || atomicity === undefined || counts.create + counts.change + counts.remove === 0) return [];
+  if (atomicity === 'atomic') return ['  written in one transaction'];
+  return [`  written in steps, because ${STEPWISE_REASONS[atomicity]}`];
+}
+
 function formatParents({ createdParents, deletedParents }: JobResult, dryRun: boolean): string[] {
   const created = dryRun ? 'would create' : 'created';
   const deleted = dryRun ? 'would delete' : 'deleted';
@@ -287,7 +279,7 @@ function formatParents({ createdParents, deletedParents }: JobResult, dryRun: bo
 function formatSkipReasons({ progress }: JobResult): string[] {
   const reasons = Object.entries(progress.leftOut)
     .filter(([, count]) => count > 0)
-    .map(([reason, count]) => `${formatCount(count)} ${SKIP_REASON_LABELS[reason] ?? reason}`);
+    .map(([reason, count]) => `${formatCount(count)} ${getSkipRule(reason).label ?? reason}`);
   return reasons.length === 0 ? [] : [`  skipped: ${reasons.join(', ')}`];
 }
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Previews a deletion. It shows the counts, the affected znodes, and the data of the selected znode. */
 import { computed, ref } from 'vue';
-import { isWriteWarningKind } from '#core/model/job-warnings.ts';
+import { limitsUndo } from '#core/model/hazards.ts';
 import { joinText } from '#app/shared/view/i18n/join-text.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { isJobActive, type TransferAction, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
@@ -27,12 +27,7 @@ const changeCount = computed(() => job.counts.remove);
 const DEFAULT_ACTIONS: readonly TransferAction[] = ['remove', 'leave', 'fail'];
 const actions = computed(() => (filter.value === null ? DEFAULT_ACTIONS : [filter.value]));
 const skippedCount = computed(() => job.counts.leave + job.counts.fail);
-const hasUndoWarning = computed(
-  () =>
-    job.warnings?.some(({ kind }) =>
-      isWriteWarningKind(kind) ? kind !== 'widensAccess' : kind === 'notRestorable',
-    ) === true,
-);
+const hasUndoWarning = computed(() => job.warnings?.some(({ kind }) => limitsUndo(kind)) === true);
 const undoNote = computed(() => {
   if (noArchive) return t('transfer.preview.notUndoable');
   return t(hasUndoWarning.value ? 'transfer.preview.partlyUndoable' : 'transfer.preview.undoable');

@@ -243,7 +243,7 @@ test.each([
     };
 
     const spec = createCopyJobSpec(source, target.source(), { policy: 'overwrite' });
-    const { end } = await runTransferJob(spec, { refusesWidening: true });
+    const { end } = await runTransferJob(spec, { accepts: [] });
     expect([end.failure?.code, readZnodeText(target, '/a/x'), formatZnodeAcl(target, '/a/x')]).toEqual([
       code,
       data,

@@ -203,8 +203,8 @@ test.each([
 ])('without WRITE permission, the dry run predicts the overwrite with %s and %j', async (newAcl, children, outcome) => {
   const oldAcl = 'digest:alice:hash:ra';
   const target = createEnsembleWithAcls({ '/a': `old ${oldAcl}`, ...children });
-  const planCheck = { acceptsAcls: true, asks: false, onItems: () => undefined, confirm: async () => true };
-  expect((await overwrite(target, newAcl, true, { planCheck }))[0]).toBe(outcome);
+  const { items } = await runTransferJob(createOverwriteSpec(target, newAcl), { dryRun: true, planning: 'preview' });
+  expect(listJobOutcomesForPath(items, '')).toEqual([outcome]);
   expect(await overwrite(target, newAcl)).toEqual([
     outcome,
     ...(outcome === 'change' ? ['new', newAcl] : ['old', oldAcl]),

@@ -1,7 +1,7 @@
 /** Tests the engine's guards for a copy that ignores the ACLs of its source. */
 
 import { expect, test } from 'vitest';
-import { needsExplicitSelection } from '#core/model/job-warnings.ts';
+import { needsExplicitSelection } from '#core/model/hazards.ts';
 import { PRIVATE } from './config-app.ts';
 import {
   createLiveEnsembleSubtreeRef,
@@ -44,7 +44,7 @@ test.each([
 
   const { end } = await runTransferJob(
     { kind: 'write', ...sides, only: null, policy: 'stop', removeExtra: false, parents: true },
-    { acl: false, openAcl: true, refusesWidening: true },
+    { acl: false, openAcl: true, accepts: [] },
   );
   expect([end.failure?.code, ensemble.nodes.has(`${parent}/x`)]).toEqual([code, code === undefined]);
 });

@@ -45,7 +45,7 @@ async function runDeletion(ensemble: FakeTransferEnsemble, fields: object, optio
   };
 
   const spec = { ...fields, at: createLiveEnsembleSubtreeRef({ ...source, open }, '/t') } as JobSpec;
-  const { images } = await runTransferJob(spec, { refusesLargeValues: true, ...options });
+  const { images } = await runTransferJob(spec, { accepts: [], ...options });
   const saved = new Map(images.map(({ path, data, acl }) => [path, { text: Buffer.from(data ?? []).toString(), acl }]));
   return { saved, batchedPaths, aclReads: ensemble.requests.get('getACL') ?? 0 };
 }

@@ -301,8 +301,7 @@ test.each([true, false])('a copy has no counter note for the znodes that it skip
   ensemble.setAcl('/src/queue', [...READ_ONLY, { perms: 31, id: { scheme: 'digest', id: 'app:x' } }]);
   const copy = { ...move, kind: 'write', only: null, removeExtra: false } as const;
 
-  const planCheck = { acceptsAcls: false, asks: false, onItems: () => undefined, confirm: async () => false };
-  const { end } = await runTransferJob(copy, { dryRun }, { planCheck });
+  const { end } = await runTransferJob(copy, { dryRun, planning: 'plan', accepts: ['writeFails'] });
   expect(end.progress.leftOut).toEqual({ aclNotStated: 1, below: 1 });
   expect(end.counters).toMatchObject({ unknown: 0, advanced: 1, steps: 7 });
 });

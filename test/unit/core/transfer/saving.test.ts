@@ -42,7 +42,7 @@ function createSpec(kind: Kind, ensemble: FakeTransferEnsemble, archive?: Memory
 /** Lets everyone read the znode, but only another user sees the digest hash. */
 const HIDDEN_ACL: Acl[] = [...withPerms(15), { perms: 31, id: { scheme: 'digest', id: 'app:aGFzaA==' } }];
 const NO_JOURNAL = { before: null };
-const ASKS = { refusesLargeValues: true };
+const ASKS = { accepts: [] };
 
 function undo(
   kind: Kind,

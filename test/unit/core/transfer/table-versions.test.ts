@@ -84,7 +84,7 @@ test("a move refuses an overwrite at a table's metadata, before it has seen a re
   ensemble.put('/src/table/metadata', 'metadata format version: 1\nprimary key: id');
   ensemble.put('/dst/metadata', 'metadata format version: 1\nprimary key: day');
 
-  const { end } = await runTransferJob({ ...move, policy: 'overwrite' }, { refusesUnequalVersions: true });
+  const { end } = await runTransferJob({ ...move, policy: 'overwrite' }, { accepts: [] });
 
   expect([end.failure?.code, ensemble.tryReadStat('/dst/metadata').version]).toEqual(['NotConfirmed', 0]);
 });

@@ -35,9 +35,9 @@ test('a stray file is not overwritten by a znode whose name differs only in case
 });
 
 test('no file is removed if a new one cannot be moved into place', async () => {
-  writeFiles({ 'a/kept': 'same', extra: 'old', z: 'old' });
+  writeFiles({ 'a/kept': 'same', extra: 'old', more: 'old', most: 'old', z: 'old' });
   putZnodes({ '/src': null, '/src/a': null, '/src/a/kept': 'same', '/src/a/new': 'new', '/src/z': 'new' });
-  const confirmLocalDeletion = (): Promise<void> => Promise.resolve(writeFiles({ 'a/new/obstacle': '' }));
-  expect((await exportFolder(REPLACE, {}, { confirmLocalDeletion })).state).toBe('stopped');
+  const askAboutHazards = async () => (writeFiles({ 'a/new/obstacle': '' }), 'accept' as const);
+  expect((await exportFolder(REPLACE, {}, { askAboutHazards })).state).toBe('stopped');
   expect(readFiles()).toMatchObject({ extra: 'old', z: 'old' });
 });

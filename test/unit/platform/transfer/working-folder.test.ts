@@ -3,6 +3,7 @@
 import { chmodSync, lstatSync, mkdirSync, readdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import type { TransferJobDeps } from '#core/transfer/api.ts';
 import { createLocalDeletionCheck } from '#app/jobs/service/job-work.ts';
 import { preselectRows, type ReviewRow } from '#app/compare/view/review/review-selection.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
@@ -64,7 +65,7 @@ describe('an export to a working folder', () => {
         UPDATE,
         {},
         {
-          confirmLocalDeletion: createLocalDeletionCheck({ kind: 'export', file: folder, confirmedDeletions } as never),
+          askAboutHazards: createLocalDeletionCheck({ kind: 'export', file: folder, confirmedDeletions } as never),
         },
       );
     for (const confirmed of [undefined, 2]) {
@@ -77,13 +78,13 @@ describe('an export to a working folder', () => {
 
   test('saves a file that appears while the user is being asked', async () => {
     putZnodes({ '/src': '', '/src/a': 'a', '/src/b': 'b' });
-    writeFiles({ a: 'a', extra: '' });
+    writeFiles({ a: 'a', extra: '', more: '' });
     const { localFiles } = await exportFolder(
       UPDATE,
       {},
-      { confirmLocalDeletion: async () => writeFiles({ b: 'mine' }) },
+      { askAboutHazards: async () => (writeFiles({ b: 'mine' }), 'accept') },
     );
-    expect(readFiles(localFiles!.trash!)).toEqual({ extra: '', b: 'mine' });
+    expect(readFiles(localFiles!.trash!)).toEqual({ extra: '', more: '', b: 'mine' });
   });
 
   test('leaves no empty folder for git to drop', async () => {
@@ -274,7 +275,11 @@ describe('an import of a working folder', () => {
   test('asks about the stray files whose znodes do not exist', async () => {
     writeWorkingFolder();
     const questions: (readonly string[])[] = [];
-    await importFolder('/conf', MIRROR, {}, { confirmStrayFiles: async (paths) => questions.push(paths) < 0 });
+    const askAboutHazards: TransferJobDeps['askAboutHazards'] = async (findings) => {
+      questions.push(...findings.map(({ paths }) => paths));
+      return 'avoid';
+    };
+    await importFolder('/conf', MIRROR, { planning: 'plan', accepts: [] }, { askAboutHazards });
     expect([questions, readZnodes('/conf')]).toEqual([[NAMED], WITHOUT_STRAYS]);
   });
 

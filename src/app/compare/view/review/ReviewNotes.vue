@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** Shows why a preview failed, with the way out, and the warnings that apply to the selected rows. */
 import { computed } from 'vue';
-import { isUncomparedKind, JOB_WARNING_KINDS, type JobWarning } from '#core/model/job-warnings.ts';
+import { HAZARD_KINDS } from '#core/model/hazards.ts';
+import { isUncomparedKind, type JobWarning } from '#core/model/job-warnings.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { describeWriteHeap, WriteHeapEstimate } from '#core/model/write-heap.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
@@ -35,7 +36,7 @@ const { t, count, translateBackend } = useText();
 const reasonKey = computed(() => preview.job.failure?.reason?.key);
 const needsCounterChoice = computed(() => preview.job.failure?.code === 'TooManyCounterSteps');
 /** The status line reports what could not be compared. */
-const WRITE_WARNINGS = JOB_WARNING_KINDS.filter((kind) => !isUncomparedKind(kind));
+const WRITE_WARNINGS = HAZARD_KINDS.filter((kind) => !isUncomparedKind(kind));
 const warnings = computed((): readonly JobWarning[] => {
   // The notice about a snapshot's origin already reports its unreadable znodes.
   const kinds = WRITE_WARNINGS.filter((kind) => kind !== 'lacksUnreadable' || !isFromSnapshot(preview.work));

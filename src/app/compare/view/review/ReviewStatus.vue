@@ -1,17 +1,15 @@
 <script setup lang="ts">
 /** The status line of a review: the source's consistency, the counts, and whether the job is atomic and undoable. */
 import { computed, ref, watch } from 'vue';
-import {
-  countUncompared,
-  formatWarningPaths,
-  isUncomparedKind,
-  needsExplicitSelection,
-} from '#core/model/job-warnings.ts';
+import type { AtomicityObstacle } from '#core/model/atomicity.ts';
+import { describeHazard } from '#core/model/hazard-refusal.ts';
+import { limitsUndo } from '#core/model/hazards.ts';
+import { countUncompared, isUncomparedKind } from '#core/model/job-warnings.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
 import { countWrittenNodes, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import type { AtomicityObstacle, ReviewRow } from './review-selection.ts';
+import type { ReviewRow } from './review-selection.ts';
 import { isUncomparedRow } from './review-text.ts';
 import type { FinishedPreview } from './use-review-preview.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
@@ -21,7 +19,7 @@ const { preview, selectedRows } = defineProps<{
   selectedRows: readonly ReviewRow[];
   obstacle: AtomicityObstacle | null;
 }>();
-const { t, count } = useText();
+const { t, count, translateBackend } = useText();
 const jobs = useJobsStore();
 const { result: info, load, clear } = useRequest<ExportFileSummary>();
 
@@ -45,7 +43,7 @@ const uncompared = computed(() => preview.rows.filter(isUncomparedRow).length);
 const uncomparedDetails = computed(() =>
   (preview.job.warnings ?? [])
     .filter(({ kind }) => isUncomparedKind(kind))
-    .map((warning) => count(`jobs.warnings.${warning.kind}`, warning.count, { paths: formatWarningPaths(warning) })),
+    .map((warning) => translateBackend(describeHazard(warning))),
 );
 const showsDetails = ref<boolean>(false);
 /** These znodes differ too, although the job cannot write them. */
@@ -72,9 +70,7 @@ const hidesModes = computed(() => {
 const isUndoable = computed(
   () =>
     preview.job.warnings?.some(({ kind }) => kind === 'undoLimit') !== true &&
-    selectedRows.every(({ warnings = [] }) =>
-      warnings.every((kind) => kind === 'leftoverItem' || needsExplicitSelection([kind])),
-    ),
+    selectedRows.every(({ warnings = [] }) => !warnings.some(limitsUndo)),
 );
 </script>
 

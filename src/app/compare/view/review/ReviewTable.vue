@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The differences of a review: what differs, what the job will do about it, and when the znode was last modified. */
 import { computed } from 'vue';
-import { needsExplicitSelection } from '#core/model/job-warnings.ts';
+import { needsExplicitSelection } from '#core/model/hazards.ts';
 import DifferenceList from '../DifferenceList.vue';
 import type { VirtualTableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';

@@ -1,6 +1,7 @@
 /** Pure functions that decide which rows of a review are selected, and whether they can be applied atomically. */
 
-import { needsExplicitSelection } from '#core/model/job-warnings.ts';
+import { findMultiObstacle, type AtomicityObstacle } from '#core/model/atomicity.ts';
+import { needsExplicitSelection } from '#core/model/hazards.ts';
 import { getRelativeParent } from '#core/model/relative-path.ts';
 import { setDifferencesChecked } from '../difference-selection.ts';
 import type { ReviewableJobSpec, TransferZnodeDetails, TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
@@ -122,8 +123,6 @@ export function setRowsSelected(
   return dropIncomplete(rows, next);
 }
 
-export type AtomicityObstacle = 'move' | 'counters' | 'rate' | 'acl' | 'mode' | 'size';
-
 export interface ReviewSettings {
   readonly work: ReviewableJobSpec;
   readonly nodesPerSecondMax: number | null;
@@ -136,14 +135,8 @@ export function findAtomicityObstacle(
   { rows, unlistedCreates }: ReviewList,
   { work, nodesPerSecondMax, juteMaxBuffer }: ReviewSettings,
 ): AtomicityObstacle | null {
-  if (work.kind === 'move') return 'move';
-  if (work.keepCounters === true) return 'counters';
-  if (nodesPerSecondMax !== null) return 'rate';
-  const unfit = rows.find(({ review }) => review?.multiBytes == null);
-  if (unfit !== undefined) return unfit.action === 'create' && unfit.kind !== 'persistent' ? 'mode' : 'acl';
-  const bytes = rows.reduce((sum, { review }) => sum + (review?.multiBytes ?? 0), 0);
-  // The transaction must fit too, and it is larger than the request if the server expands or inherits ACLs.
-  return unlistedCreates > 0 || bytes > juteMaxBuffer / 2 ? 'size' : null;
+  const job = { isMove: work.kind === 'move', keepCounters: work.keepCounters, hasUnlisted: unlistedCreates > 0 };
+  return findMultiObstacle(rows, { ...job, nodesPerSecondMax, juteMaxBuffer });
 }
 
 /** Returns the job that applies the selected rows. */

@@ -1,6 +1,6 @@
 /** Describes a review and its rows in the UI's language. */
 
-import { needsExplicitSelection } from '#core/model/job-warnings.ts';
+import { needsExplicitSelection } from '#core/model/hazards.ts';
 import { type ReviewableJobSpec, getTransferJobKind } from '#app/jobs/contract/jobs.ts';
 import { useZnodeJobResultFormatter } from '#app/jobs/view/use-znode-job-result-formatter.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';

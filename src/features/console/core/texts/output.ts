@@ -157,8 +157,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   leftNode: 'Skipped {path} ({reason})',
   incompleteNode: 'Did not finish {path} ({reason})',
   ...ENGLISH_JOB_WARNING_MESSAGES,
-  aclNotCopied:
-    'Nothing was written. This session cannot read the full ACL of {path}, so a copy would lock out the znode\'s owners. Run "addauth" first, or use "zooscope copy --inherit-acl".',
+  wouldBeRefused: 'A script would be refused for these reasons. Nothing was written.',
   previewFailed:
     'Nothing was written, because the command would fail for {nodes} {nodes|znode|znodes}. If a permission is missing, run "addauth" first. Otherwise, run the command on the subtrees without {nodes|that znode|those znodes}.',
   notAll: 'The operation failed for {nodes} {nodes|znode|znodes}.',

@@ -59,52 +59,6 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   createRecovered:
     "The server's reply was lost, but {path} was created with the requested data and ACL. The request was not repeated.",
   sequentialUnknown: 'Repeating this command may create a duplicate. Check the children of {path} first.',
-  exposureNotAccepted:
-    'Nothing was written. {paths} may get a private value under a more permissive ACL. Create or restrict such a znode first, or add --accept-acl.',
-  deletesMost:
-    'This deletes {deleted} of the {total} {total|znode|znodes} in the target. Check that the source is the right one.',
-  'warning.lockout': 'The new ACLs lock this session out of {paths} ({nodes} in total).',
-  'warning.possibleLockout': 'The new ACLs may lock this session out of {paths} ({nodes} in total).',
-  'warning.widensAccess': 'The ACL becomes more permissive on {paths} ({nodes} in total).',
-  'warning.widerThanParent':
-    'The ACLs of {paths} ({nodes} in total) may be more permissive than those of their parents.',
-  'warning.strayFile':
-    'The znodes {paths} ({nodes} in total) come from files that git ignores, or that an editor or the system created.',
-  'warning.exposesValue':
-    '{paths} ({nodes} in total) may have the value of a private znode under a more permissive ACL.',
-  'warning.replacesPrivate':
-    'More clients can read {paths} ({nodes} in total) than a private znode that the source lacks.',
-  'warning.erasesData': 'The data of {paths} ({nodes} in total) is erased.',
-  'warning.unmatchedExclusion': 'No znode matches {paths} ({nodes} in total).',
-  'warning.keptAsTyped': 'Spring would convert the text of {paths} ({nodes} in total) if it read the file.',
-  'warning.leftoverItem': 'The lists in the file no longer have {paths} ({nodes} in total).',
-  'warning.privateField': 'The file lacks the private list fields {paths} ({nodes} in total), which are kept.',
-  'warning.placeholders':
-    'The source has the placeholder REDACTED instead of its secrets. In {paths}, each placeholder is an ordinary value.',
-  'warning.flatKeys': 'New keys are flat, like the existing keys of {paths}.',
-  'warning.pathNotKept': 'The file does not tell dots from slashes for {paths} ({nodes} in total).',
-  'warning.tableVersionReset':
-    'ALTER will fail on a ClickHouse table, because its metadata znode will not have the version that is stored in {paths}.',
-  'warning.lineEndings': 'Only the line endings of {paths} ({nodes} in total) change.',
-  'warning.aclNotCopied':
-    'The source ACLs of {paths} ({nodes} in total) cannot be written, because digest hashes are hidden without ADMIN permission.',
-  'warning.lacksUnreadable':
-    'The file lacks znodes that the export could not read, so {paths} may be incomplete afterwards.',
-  'warning.readOnlyServer': 'The data of {paths} may be outdated, because it was read from a server without a quorum.',
-  'warning.aclNotSaved':
-    'The file cannot restore the ACLs of {paths} ({nodes} in total), because digest hashes are hidden without ADMIN permission.',
-  'warning.aclNotCompared':
-    'The ACLs of {paths} ({nodes} in total) could not be compared, because digest hashes are hidden without ADMIN permission.',
-  'warning.childrenNotCompared':
-    'The children of {paths} ({nodes} in total) could not be compared, because the export could not read all znodes.',
-  'warning.dataNotCompared':
-    'The data of {paths} ({nodes} in total) was not compared, because the file or folder does not store it.',
-  'warning.temporaryAcl':
-    'A temporary ACL may remain on {paths} ({nodes} in total). Run the command again to replace it.',
-  'warning.notUndoable':
-    'Undo cannot restore {paths} ({nodes} in total), because this session lacks permission to read them completely.',
-  'warning.undoLimit':
-    'The job is too large to be recorded completely, so undo cannot delete the newly created znodes {paths} ({nodes} in total).',
   deleteHiddenAcl:
     'Nothing was deleted, because the ACL of {path} has hidden digest hashes, so an undo could not restore it. Add credentials with ADMIN permission, or add --no-archive.',
   deleteUnreadable: 'An unreadable znode cannot be saved. To delete without an undo, add --no-archive.',

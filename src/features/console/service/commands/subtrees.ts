@@ -30,6 +30,7 @@ import { quoteFilterText } from '#core/filter/tokenizer.ts';
 import { failsComparison } from '#core/model/strict-comparison.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { COUNTER_FLAGS, parseKeepCounters } from '../writing/counter-flags.ts';
+import { formatHazardFlags } from '../writing/hazard-flags.ts';
 import { saveValueToFile } from '../files.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
@@ -219,7 +220,6 @@ async function copyValue(
 function parseCopyFlags({ args }: CommandInvocation): CopyFlags {
   const skipsIgnored = args.isEnabled('--skip-ignored');
   return {
-    acceptsAcls: args.isEnabled('--accept-acl'),
     inheritsAcls: args.isEnabled('--inherit-acl'),
     skipIgnored: skipsIgnored || args.isEnabled('--no-skip-ignored') ? skipsIgnored : undefined,
   };
@@ -337,8 +337,7 @@ const createTwoLocationCommand =
   (call: CommandInvocation): Promise<void> =>
     withLocations(call, (from, to) => work(call, from, to));
 
-const ACL_FLAGS = '[--accept-acl] [--inherit-acl]';
-const COPY_FLAGS = `${ACL_FLAGS} ${COUNTER_FLAGS} [--skip-ignored] [--no-skip-ignored] [--no-consistent]`;
+const COPY_FLAGS = `${formatHazardFlags('import')} [--inherit-acl] ${COUNTER_FLAGS} [--skip-ignored] [--no-skip-ignored] [--no-consistent]`;
 
 export const subtreeCommands: ConsoleCommandGroup = {
   deleteall: {
@@ -357,6 +356,10 @@ export const subtreeCommands: ConsoleCommandGroup = {
     older: 'asynchronous verbose skip_prompt',
     run: createTwoLocationCommand(copy),
   },
-  mv: { usage: `[-f] ${ACL_FLAGS} ${COUNTER_FLAGS} src dst`, needs: 'write', run: move },
+  mv: {
+    usage: `[-f] ${formatHazardFlags('move')} [--inherit-acl] ${COUNTER_FLAGS} src dst`,
+    needs: 'write',
+    run: move,
+  },
   diff: { usage: '[--no-strict] [--patch] [--ignore-field key] src dst', run: createTwoLocationCommand(diff) },
 };

@@ -6,7 +6,10 @@
 import { onCancel } from '#core/base/signal.ts';
 import { getJobWarningMessageParams } from '#core/model/warning-message.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { formatWarningPaths, isWriteWarningKind, type JobWarning } from '#core/model/job-warnings.ts';
+import { describeHazard, describeHazardWithAdvice, HazardRefusal } from '#core/model/hazard-refusal.ts';
+import { failsDryRun, type HazardFinding } from '#core/model/hazards.ts';
+import { formatWarningPaths, type JobWarning } from '#core/model/job-warnings.ts';
+import { countExpectedSkips, isWrittenWithoutAcl } from '#core/model/skip-reasons.ts';
 import { getZnodeName, findCommonAncestor } from '#core/model/znode-path.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import type {
@@ -22,16 +25,14 @@ import type {
 } from '#core/transfer/api.ts';
 import { splitLowerCounters, type CounterDifferenceGroup } from '#core/model/sequence-counters.ts';
 import { describeWriteHeap } from '#core/model/write-heap.ts';
-import { isMostOfTarget } from '#core/model/mass-deletion.ts';
-import { UsageError } from '#core/model/errors.ts';
-import { jobMessages } from '#core/messages/jobs.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
-import { ConsoleError, createCommandError, createUsageError } from '../console-error.ts';
+import { ConsoleError, createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 import { confirmWrite, throwIfSessionReadOnly, type WriteRiskLevel } from './confirm-write.ts';
 import { addCounterFlagHint } from './counter-flags.ts';
+import { listFlagAcceptances } from './hazard-flags.ts';
 import { toConsoleWriteSession, getUndoIdField, pushUndoEntry, printUndoHint } from './undo-stack.ts';
 import type { ChangeLabel, NodeToDelete } from '#app/writes/service/change.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
@@ -42,8 +43,6 @@ const MAX_LISTED_PATHS = 10;
 /** The maximum number of znodes that one command can delete. The list of these znodes is held in memory. */
 export const MAX_ZNODES_PER_DELETION = 500_000;
 const SIGNS = { create: ['added', '+ '], change: ['note', '~ '], remove: ['removed', '- '] } as const;
-/** The reasons for skipping a znode that do not count as failures. */
-const EXPECTED_SKIP_REASONS = new Set(['ephemeral', 'system', 'vanished', 'exists', 'excluded']);
 
 /** Prints the first `limit` paths, followed by the number of remaining ones. */
 export function printPathPreview(
@@ -63,17 +62,18 @@ export function printDenials(call: CommandInvocation, denials: readonly KeyedMes
 
 export type ConsoleJobDeps = Pick<TransferJobDeps, 'clock' | 'tools' | 'onItems' | 'onProgress' | 'onMoveCopied'>;
 
-interface ConsoleJobResult extends Pick<
-  JobResult,
-  'refusal' | 'mayMixStates' | 'targetNodes' | 'restoresArchive' | 'ignored'
-> {
+interface ConsoleJobResult extends Pick<JobResult, 'hazards' | 'mayMixStates' | 'ignored'> {
   readonly counts: JobCounts;
   readonly warnings: readonly JobWarning[];
   readonly undoBytes: number;
   readonly counters: JobResult['counters'];
   /** Prints the job's warnings that are not failures. */
   readonly warn: (isMove?: boolean) => void;
-  /** Throws if the job was cancelled, failed, or skipped a znode for an unexpected reason. */
+  /** Whether a znode has failed, or was skipped for an unexpected reason. */
+  readonly isIncomplete: boolean;
+  /** Throws if the job was cancelled or has stopped. */
+  readonly throwIfEnded: () => void;
+  /** Like `throwIfEnded`, but also throws if the job is incomplete. */
   readonly check: (isPreview?: boolean) => void;
 }
 
@@ -89,7 +89,8 @@ export async function runConsoleJob(
   onItem?: (item: JobNodeResult, path: string) => void,
 ): Promise<ConsoleJobResult> {
   let skippedCount = 0;
-  let failed = 0;
+  let existing = 0;
+  let withoutAcl = 0;
   const running = runJob({
     clock: call.host.clock,
     tools: call.host.tools,
@@ -98,8 +99,9 @@ export async function runConsoleJob(
       for (const item of items) {
         const path = toAbsolutePath(root, item.path);
         onItem?.(item, path);
+        if (isWrittenWithoutAcl(item)) withoutAcl++;
         if ((item.action !== 'fail' && item.action !== 'leave') || item.reason === 'system') continue;
-        if (!EXPECTED_SKIP_REASONS.has(item.reason ?? '')) failed++;
+        if (item.reason === 'exists') existing++;
         const key = item.reason === 'partlyWritten' ? 'incompleteNode' : 'leftNode';
         if (skippedCount++ < MAX_LISTED_PATHS) call.note(key, { path, reason: item.message ?? item.reason ?? '' });
       }
@@ -113,10 +115,15 @@ export async function runConsoleJob(
     undoBytes = 0,
     serverHeapBytes,
     denials,
-    progress: { counts },
+    progress: { counts, leftOut },
     ...others
   } = await running;
   printDenials(call, denials);
+  const failed = counts.fail + counts.leave + withoutAcl - existing - countExpectedSkips(leftOut, false);
+  const throwIfEnded = (): void => {
+    throwIfCancelled(call.signal);
+    if (failure !== null) throw addCounterFlagHint(failure);
+  };
   return {
     ...others,
     counts,
@@ -131,9 +138,10 @@ export async function runConsoleJob(
       const problem = describeWriteHeap(serverHeapBytes);
       if (problem !== null) call.note('jobWarning', { problem });
     },
+    isIncomplete: failed > 0,
+    throwIfEnded,
     check(isPreview) {
-      throwIfCancelled(call.signal);
-      if (failure !== null) throw addCounterFlagHint(failure);
+      throwIfEnded();
       if (failed > 0)
         throw new ConsoleError('failed', isPreview ? 'previewFailed' : 'notAll', { nodes: failed }, 'notAll');
     },
@@ -170,11 +178,12 @@ export function printCountersNotRestored(call: CommandInvocation, counters: JobR
 const formatCounterPaths = ({ count, examples }: CounterDifferenceGroup): string =>
   formatWarningPaths({ count, paths: examples.map(({ path }) => path) });
 
-export function printWarnings(call: CommandInvocation, warnings: readonly JobWarning[]): void {
-  for (const warning of warnings) {
-    if (isWriteWarningKind(warning.kind))
-      call.warn(`warning.${warning.kind}`, { nodes: warning.count, paths: formatWarningPaths(warning) });
-  }
+export function printWarnings(
+  call: CommandInvocation,
+  warnings: readonly HazardFinding[],
+  describe = describeHazard,
+): void {
+  for (const warning of warnings) call.warn('jobWarning', { problem: describe(warning) });
 }
 
 async function loadJobFactory({ host }: CommandInvocation, options: Partial<JobOptions>) {
@@ -210,7 +219,6 @@ export const toLiveSubtreeRef = (call: CommandInvocation, path: string, session 
 });
 
 export interface CopyFlags {
-  readonly acceptsAcls?: boolean;
   readonly inheritsAcls?: boolean;
   readonly skipIgnored?: boolean | undefined;
 }
@@ -221,11 +229,6 @@ interface ConfirmedJobOptions extends CopyFlags {
   readonly session?: ConsoleSession;
   readonly weight?: WriteRiskLevel;
   readonly nodesMax?: number | undefined;
-}
-
-function findSourceRoot(spec: ConfirmedJobOptions['work']): string {
-  const side = spec.kind === 'setAcl' ? spec.at : spec.from;
-  return side.kind === 'live' ? side.path : toAbsolutePath('/', side.below);
 }
 
 interface SampledChange {
@@ -243,23 +246,18 @@ async function previewJob(
   const rows: ReviewSelection['rows'][number][] = [];
   const sample: SampledChange[] = [];
   const deletions: SampledChange[] = [];
-  const masked: string[] = [];
   const preview = await runConsoleJob(
     call,
     root,
     createReadingJobRunner(call, spec, options),
-    ({ action, reason, review, path: relative }, path) => {
+    ({ action, review, path: relative }, path) => {
       if (review?.token != null) rows.push({ path: relative, token: review.token });
-      if (action === 'create' && reason === 'aclMasked') masked[0] ??= toAbsolutePath(findSourceRoot(spec), relative);
       if ((action === 'create' || action === 'change') && sample.length < MAX_LISTED_PATHS)
         sample.push({ path, action });
       if (action === 'remove' && spec.kind !== 'move' && deletions.length < MAX_ZNODES_PER_DELETION)
         deletions.push({ path, action });
     },
   );
-  // Refuse to copy a znode if the server has hidden the digest hashes in its ACL. The copy would get ids with
-  // placeholder hashes, which match no user. No client could then write to the copy or fix its ACL.
-  if (masked[0] !== undefined) throw createCommandError('aclNotCopied', { path: masked[0] });
   const print = (): void => {
     const { create, change, remove } = preview.counts;
     printPathPreview(call, sample, create + change);
@@ -277,65 +275,61 @@ function describeJob(spec: ConfirmedJobOptions['work']) {
   return { path: findCommonAncestor([moved.from, moved.to]), job: 'move', moved: [moved] };
 }
 
-/** Returns the error for the first hazard that no flag has decided. It needs an answer, which `--yes` does not give. */
-function findUndecidedHazard({ refusal, warnings }: ConsoleJobResult, flags: CopyFlags): Error | undefined {
-  const strays = warnings.find(({ kind }) => kind === 'strayFile');
-  if (strays !== undefined && flags.skipIgnored === undefined)
-    return new UsageError('NotConfirmed', jobMessages.strayFiles({ paths: formatWarningPaths(strays) }));
+/**
+ * Shows the hazards that no flag has accepted, if a question follows or this is a dry run.
+ *
+ * @throws HazardRefusal in a script. `--yes` answers no question about another hazard than its own.
+ */
+function reportHazards(call: CommandInvocation, hazards: readonly HazardFinding[], printPreview: () => void): void {
+  const { dryRun, yes } = call.scope.flags;
+  if (hazards.length === 0) return;
+  if (!dryRun && (yes || !call.output.canAsk)) throw new HazardRefusal(hazards);
 
-  const exposed = warnings.find(({ kind }) => kind === 'exposesValue');
-  if (exposed !== undefined && !flags.acceptsAcls)
-    return createUsageError('exposureNotAccepted', { paths: formatWarningPaths(exposed) });
-
-  return refusal;
-}
-
-/** Returns whether the job deletes more than half of its target. */
-function warnAboutMassDeletion(
-  call: CommandInvocation,
-  { counts, targetNodes = Infinity, restoresArchive }: ConsoleJobResult,
-): boolean {
-  const share = { deleted: counts.remove, total: targetNodes };
-  if (restoresArchive || !isMostOfTarget(share)) return false;
-
-  call.warn('deletesMost', share);
-  return true;
+  printWarnings(call, hazards, describeHazardWithAdvice);
+  if (!dryRun || !failsDryRun(hazards)) return;
+  printPreview();
+  throw new ConsoleError('failed', 'wouldBeRefused', {}, 'notAll');
 }
 
 /** Previews a job with a dry run, asks for confirmation, and then runs it. */
 export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJobOptions): Promise<void> {
   const { work: spec, session = call.session, weight = 'many', nodesMax = 0, skipIgnored } = job;
-  const options = {
-    acl: !job.inheritsAcls,
-    refusesWidening: !job.acceptsAcls,
-    refusesUnequalVersions: !call.scope.flags.yes,
-    skipIgnored,
-  };
+  const options = { acl: !job.inheritsAcls, skipIgnored, accepts: listFlagAcceptances(call) };
   throwIfSessionReadOnly(session);
   const { path: root } = spec.kind === 'setAcl' ? spec.at : spec.to;
   // After a prompt, the job must overwrite and delete only what the user has seen.
   const isReviewed = spec.kind !== 'setAcl' && spec.policy === 'overwrite' && call.output.canAsk;
   const previewed = isReviewed ? ({ ...spec, review: 'list' } as const) : spec;
-  const { preview, print, selection } = await previewJob(call, previewed, root, options);
-  preview.check(true);
-  preview.warn(spec.kind === 'move');
-  printWarnings(call, preview.warnings);
+  const planning = call.scope.flags.dryRun ? 'preview' : 'plan';
+  const previewOptions = spec.kind === 'write' ? ({ ...options, planning } as const) : options;
+  const { preview, print, selection } = await previewJob(call, previewed, root, previewOptions);
+
+  const { hazards = [] } = preview;
   const { create, change, remove } = preview.counts;
   const total = create + change + (spec.kind === 'move' ? 0 : remove);
-  if (nodesMax > 0 && total > nodesMax) throw createCommandError('moreThanAllowed', { nodes: total, most: nodesMax });
   const counters = (preview.counters?.advanced ?? 0) + (preview.counters?.versions ?? 0);
-  if (total + counters === 0 && spec.kind !== 'move')
+  const hasWrites = total + counters > 0 || spec.kind === 'move';
+  // A copy is judged by its hazards. Another job runs only if its whole preview is free of skips.
+  preview.throwIfEnded();
+  if (spec.kind !== 'write') preview.check(true);
+  preview.warn(spec.kind === 'move');
+  printWarnings(
+    call,
+    preview.warnings.filter(({ kind }) => !hazards.some((each) => each.kind === kind)),
+  );
+  if (nodesMax > 0 && total > nodesMax) throw createCommandError('moreThanAllowed', { nodes: total, most: nodesMax });
+  reportHazards(call, hazards, print);
+  if (call.scope.flags.dryRun && preview.isIncomplete) {
+    print();
+    preview.check(true);
+  }
+  if (!hasWrites) {
+    preview.check(true);
     return call.note(preview.counts.leave > 0 ? 'allThere' : 'nothingToDo');
-
-  const hazard = findUndecidedHazard(preview, job);
-  if (hazard !== undefined && (!call.output.canAsk || call.scope.flags.yes)) {
-    if (call.scope.flags.dryRun) print();
-    throw hazard;
   }
 
-  const deletesMost = warnAboutMassDeletion(call, preview);
   // With a hazard, even `skip_prompt` asks.
-  const riskLevel = deletesMost || hazard !== undefined ? 'many' : weight;
+  const riskLevel = hazards.length > 0 ? 'many' : weight;
   const what =
     spec.kind === 'move'
       ? call.text('willMove', { path: spec.from.path, nodes: total })
@@ -350,8 +344,8 @@ export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJo
   });
 
   const confirmed = isReviewed && wasConfirmed ? { ...spec, review: selection } : spec;
-  const refusesWidening = options.refusesWidening && preview.refusal === undefined;
-  await runPreviewedJob(call, { spec: confirmed, options: { ...options, refusesWidening }, session, root, preview });
+  const accepts = [...options.accepts, ...hazards.map(({ kind }) => kind)];
+  await runPreviewedJob(call, { spec: confirmed, options: { ...options, accepts }, session, root, preview });
 }
 
 interface PreviewedJob {

@@ -143,10 +143,9 @@ async function listLensKeys(): Promise<string[]> {
 }
 
 test('the window names a flag only together with the command that takes it', async () => {
-  // Traffic does not show its message. Only commands and the console refuse these jobs, which the window reviews.
-  const notShown = ['trafficCounters.noAdminReply', 'job.tableVersionsUnequal', 'job.widensAccess', 'job.strayFiles'];
+  // Traffic does not show its message. Only commands and the console give advice about hazards.
   const texts = (await listMessages())
-    .filter(({ key }) => !notShown.includes(key))
+    .filter(({ key }) => key !== 'trafficCounters.noAdminReply' && !key.startsWith('hazardAdvice.'))
     .map((message) => prefixMessage(message.key, message))
     .flatMap((nested) => [translateBackendMessage('en', nested), translateBackendMessage('zh-CN', nested)]);
   expect(texts.filter((text) => /--[a-z]/.test(text) && !/(zooscope |kubectl|journalctl).*--/.test(text))).toEqual([]);

@@ -92,27 +92,22 @@ test('a terminal asks with the numbers, and writes nothing unless the user agree
   put('/t/a', '/t/a/x');
   const before = ensemble.dump('/t');
   const declined = await run(COPY, '');
-  expect(declined.asked).toBe(
-    '--remove-extra deletes 2 of the 3 znodes in a:1 /t:\n  /t/a/x\n  /t/a\nDelete them? [y/N] ',
-  );
+  expect(declined.asked).toMatch(/delete 2 of the 3 znodes in the target: \/t\/a\/x, \/t\/a\..*Continue the copy\?/s);
   expect([declined.code, declined.out, ensemble.dump('/t')]).toEqual([2, '', before]);
   const agreed = await run(COPY, 'y');
   expect(agreed.out).toContain('  deleted:\n    /t/a\n    /t/a/x\n  to undo this');
   expect([agreed.code, ensemble.nodes.has('/t/a')]).toEqual([0, false]);
 });
 
-test("a console that cannot be read pauses before an archive's mass deletion, and Ctrl+C cancels it", async () => {
-  put('/s/a', '/s/b');
-  const file = join(home, 'a.jsonl');
-  await run([...COPY, '--archive', file]);
-  const restore = ['import', file, 'a:1', '/t', ...MIRROR];
-  const cancelled = await run(restore, undefined, () => Promise.resolve(false));
-  expect([cancelled.code, cancelled.asked, ensemble.nodes.has('/t/a')]).toEqual([
-    2,
-    expect.stringContaining('2 of the 3'),
-    true,
-  ]);
-  expect(await run(restore, undefined, () => Promise.resolve(true))).toMatchObject({ code: 0 });
+test('a console that cannot be read pauses before an export deletes most files, and Ctrl+C cancels it', async () => {
+  const [, folder = ''] = mirrorFolder('a', 'b', 'config');
+  const command = ['export', 'a:1', '/s', '-o', folder, '--format', 'dir', '--overwrite-file', '--remove-extra'];
+  const cancelled = await run(command, undefined, () => Promise.resolve(false));
+  expect([cancelled.code, cancelled.asked]).toEqual([2, expect.stringContaining('2 of the 3')]);
+  expect(readdirSync(folder)).toContain('a');
+
+  expect(await run(command, undefined, () => Promise.resolve(true))).toMatchObject({ code: 0 });
+  expect(readdirSync(folder)).not.toContain('a');
 });
 
 test.each([
@@ -177,11 +172,11 @@ function mirrorProfile(): string[] {
 test('a script needs --yes to delete most of the target for a configuration file', async () => {
   const command = mirrorProfile();
   const before = ensemble.dump('/t');
-  const refusal = { code: 2, err: expect.stringMatching(/would delete 2 of the 3 znodes in a:1 \/t, so .* add --yes/) };
+  const refusal = { code: 2, err: expect.stringMatching(/would delete 2 of the 3 znodes in the target.* add --yes/) };
   expect(await run(command)).toMatchObject(refusal);
   expect(await run(command, undefined, () => Promise.resolve(true))).toMatchObject(refusal);
-  expect((await run([...command, '--dry-run'])).err).toContain('A script needs --yes');
-  expect(await run(command, 'n')).toMatchObject({ code: 2, asked: expect.stringContaining('Delete them?') });
+  expect((await run([...command, '--dry-run'])).err).toContain('a script would be refused');
+  expect(await run(command, 'n')).toMatchObject({ code: 2, asked: expect.stringContaining('2 of the 3') });
   expect([ensemble.dump('/t'), listArchives()]).toEqual([before, []]);
   expect([(await run([...command, '--yes'])).code, ensemble.nodes.has('/t/a')]).toEqual([0, false]);
 });
@@ -228,8 +223,9 @@ test('without ADMIN, a mirror keeps the znodes whose ACL it cannot save, unless 
   for (const path of ['/t/a', '/t/b']) ensemble.put(path, path, acl);
   const command = mirrorFolder('config');
   const skipped = { code: 1, err: expect.stringContaining('skipped 2 znodes whose hidden ACL') };
-  expect(await run([...command, '--dry-run'])).toMatchObject(skipped);
-  expect(await run(command)).toMatchObject(skipped);
+  expect(await run(command)).toMatchObject({ code: 2, err: expect.stringContaining('ACLs of 2 deleted znodes') });
+  expect(await run([...command, '--keep-going', '--dry-run'])).toMatchObject(skipped);
+  expect(await run([...command, '--keep-going'])).toMatchObject(skipped);
   expect(ensemble.dump('/t').has('a')).toBe(true);
 
   expect((await run([...command, '--no-archive', '--yes'])).code).toBe(0);
@@ -244,7 +240,7 @@ test('the notice about secrets names the archive, and is omitted with --no-archi
 
 test('an import that is cancelled at a question can be repeated without --restart', async () => {
   const command = mirrorFolder('config', '.env');
-  expect(await run(command, null)).toMatchObject({ code: 2, err: expect.stringContaining('cancelled') });
+  expect(await run(command, null)).toMatchObject({ code: 2, err: expect.stringContaining('not confirmed') });
   expect(readdirSync(join(home, 'transfers'))).toEqual([]);
   expect((await run(command, 'n')).code).toBe(0);
 });
@@ -334,9 +330,9 @@ test.each([
 ])('an import with a stray file %s', async (_title, flags, answer, exitCode, isUploaded) => {
   mkdirSync(join(home, 'conf'));
   writeFileSync(join(home, 'conf', '.env'), '');
-  const { code, err } = await run(['import', join(home, 'conf'), 'a:1', '/t', ...flags], answer);
+  const { code, err, asked } = await run(['import', join(home, 'conf'), 'a:1', '/t', ...flags], answer);
   expect([code, ensemble.nodes.has('/t/.env')]).toEqual([exitCode, isUploaded]);
-  expect(err.includes('/t/.env')).toBe(isUploaded || exitCode === 2);
+  expect(asked + err).toContain('/t/.env');
 });
 
 test('the archive of a run that has stopped or was resumed stays, although that run counted no write', async () => {

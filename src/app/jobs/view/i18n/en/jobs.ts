@@ -1,7 +1,5 @@
 /** Messages for subtree jobs: export, import, copy, move, set ACL and compare. */
 
-import { itemWarnings } from './item-warnings.ts';
-
 export const jobsMessages = {
   running: '{n} {n|job|jobs} running',
   kinds: {
@@ -134,74 +132,6 @@ export const jobsMessages = {
     sequence:
       'Sequence counters cannot be copied. As a result, new sequential znodes will sort before the copied znodes or conflict with their names. The affected parent znodes include {paths}.',
   },
-  warnings: {
-    lockout:
-      'The {n|ACL of {n} znode locks|ACLs of {n} znodes lock} this session out: {paths}. To keep access and be able to undo the job, authenticate as a user listed in the {n|ACL|ACLs}.',
-    possibleLockout:
-      'The {n|ACL of {n} znode|ACLs of {n} znodes} may lock this session out: {paths}. Check that the {n|ACL lists|ACLs list} one of your identities.',
-    widensAccess: '{n} existing {n|znode gets|znodes get} a more permissive ACL: {paths}.',
-    widerThanParent:
-      '{n} new {n|znode|znodes} may be accessible to clients that have no such access to {n|its parent|their parents}: {paths}.',
-    aclNotCopied:
-      'The source {n|ACL of {n} znode|ACLs of {n} znodes} cannot be written, because digest hashes are hidden without ADMIN permission: {paths}. Digest users may be locked out.',
-    readOnlyServer: 'The data of {paths} may be outdated, because it was read from a server without a quorum.',
-    aclNotSaved:
-      'The {n|ACL of {n} znode|ACLs of {n} znodes} cannot be restored from this file, because digest hashes are hidden without ADMIN permission: {paths}.',
-    aclNotCompared:
-      'The {n|ACL of {n} znode|ACLs of {n} znodes} could not be compared in full, because digest hashes are hidden without ADMIN permission: {paths}.',
-    childrenNotCompared:
-      'The children of {n} {n|znode|znodes} could not be compared in full, because the export could not read all znodes: {paths}.',
-    dataNotCompared:
-      'The data of {n} {n|znode|znodes} was not compared, because the file or folder does not store it: {paths}.',
-    strayFile:
-      '{n} new {n|znode comes from a file|znodes come from files} that git ignores, or that an editor or the system created: {paths}.',
-    exposesValue: '{n} {n|znode|znodes} may get a private value, but {n|has|have} a more permissive ACL: {paths}.',
-    replacesPrivate:
-      '{n} new {n|znode has|znodes have} more readers than a private znode that the source lacks: {paths}.',
-    needsAuth: 'Writing {n} {n|znode|znodes} needs credentials: {paths}.',
-    permissionUnknown: 'The permission to create {n} {n|znode|znodes} could not be checked: {paths}.',
-    erasesData:
-      'The data of {n} {n|znode is erased, because its folder has|znodes is erased, because their folders have} no zknode.data: {paths}.',
-    unmatchedExclusion: '{n} {n|exclusion matches|exclusions match} no znode: {paths}.',
-    leftoverItem:
-      '{n} {n|znode is|znodes are} no longer in the file’s lists. Applications can still read any that you keep: {paths}.',
-    privateField:
-      'The file lacks {n} {n|field that is more private than its list item|fields that are more private than their list items}: {paths}.',
-    secretReplaced: 'Placeholders replace the secrets of {n} {n|znode|znodes}: {paths}.',
-    valueEmptied:
-      '{n} {n|value was|values were} left empty, because {n|it|they} could not be searched for secrets: {paths}.',
-    secretsMayRemain: 'Any secret with an ordinary name remains. Check the copy of {paths} before you share it.',
-    placeholders:
-      'The source has the placeholder REDACTED instead of its secrets. In {paths}, each placeholder is an ordinary value.',
-    flatKeys: 'New keys are flat, like the existing keys of {paths}.',
-    keptAsTyped:
-      '{n} {n|znode keeps|znodes keep} the text as typed, which Spring would convert if it read the file, as it does with 010 or no: {paths}.',
-    lacksUnreadable: 'The file lacks znodes that the export could not read, so {paths} may be incomplete afterwards.',
-    pathNotKept:
-      'The file does not tell dots from slashes for {n} {n|znode|znodes}: {paths}. If such a znode is missing, an import creates its key at another path.',
-    tableVersionReset:
-      'ALTER will fail on a ClickHouse table, because its metadata znode will not have the version that is stored in {paths}.',
-    lineEndings: 'Only the line endings of {n} {n|znode|znodes} change: {paths}.',
-    temporaryAcl:
-      '{n} {n|znode|znodes} may still have the temporary ACL that the job set in order to create children: {paths}. Resume the job to set the final {n|ACL|ACLs}.',
-    notUndoable:
-      'Undo cannot restore {n} {n|znode|znodes}, because this session has no permission to read {n|its data or its full ACL|their data or their full ACLs}: {paths}.',
-    undoLimit:
-      'The job is too large to record completely. Undo cannot delete the last {n|znode|{n} znodes} that the job creates: {paths}.',
-    counterReset:
-      'The deletion resets the sequence {n|counter of {n} znode|counters of {n} znodes}: {paths}. Undo restores those of znodes with sequential children, within 10,000 steps in all.',
-    inUse: 'The deletion includes {n} {n|entry|entries} that a ClickHouse replica still needs: {paths}.',
-    inUseSkipped:
-      '{n} {n|entry is|entries are} skipped, because a ClickHouse replica still needs {n|it|them}: {paths}.',
-    heldLock:
-      '{n} {n|znode is in use by a lock or an election|znodes are in use by locks or elections}: {paths}. A holder is not notified, so two clients may act as the holder.',
-    applicationData: '{n} {n|znode belongs|znodes belong} to a detected application, and may be in use: {paths}.',
-    keptByNumber:
-      'Sequence numbers disagree with the creation order, so {n} more {n|znode with a high number is|znodes with the highest numbers are} kept: {paths}.',
-    notRestorable:
-      'Undo cannot restore {n} {n|znode, because it is|znodes, because they are} ephemeral or {n|its ACL|their ACLs} cannot be read in full: {paths}.',
-  },
-  itemWarnings,
   reasons: {
     aclRepaired: 'replaces the temporary ACL from an interrupted job',
     needsLogin: 'The znode’s ACL would not allow this session to create children. Add credentials first.',

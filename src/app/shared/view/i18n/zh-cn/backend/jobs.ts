@@ -24,8 +24,6 @@ export const job: BackendTranslations<typeof jobMessages> = {
       'ClickHouse Keeper 不提供顺序计数器的值，因此无法保留计数器。如需从 ZooKeeper 迁移，请使用 clickhouse-keeper-converter',
     tooManyCounterSteps:
       '{paths} 的顺序计数器或版本号将低于应用所需的值，导致编号重复。保留它需要推进 {steps} 次，超过了 {limit} 次的上限',
-    tableVersionsUnequal:
-      '覆盖后 {path} 的版本号将与该表各副本的 metadata_version 不一致，ClickHouse 将无法再对该表执行 ALTER。如果该版本号偏低，可用 --keep-counters 调高；否则无法修复，只有添加 --yes 才会覆盖',
     countersNotKept:
       '目标中有 {n} 个顺序计数器未能推进，因此没有删除源节点。请解决列出的问题后继续任务，或在不保留计数器的情况下移动',
     serverHeap:
@@ -53,10 +51,6 @@ export const job: BackendTranslations<typeof jobMessages> = {
       '排除规则 {pattern} 未匹配任何节点，但与 {path} 相近。规则区分大小写，且相对于子树的根节点。如需排除该节点，请使用 {path}',
     importWithoutVersions:
       '该来源不含节点版本，无法判断哪些节点在导出后发生了变化。请先预览差异，再选择覆盖或跳过现有节点',
-    widensAccess:
-      '来源的 ACL 会使更多客户端可以访问 {paths}。请使用 --inherit-acl 保留目标的 ACL，或使用 --accept-acl 写入来源的 ACL',
-    strayFiles:
-      '以下新节点来自 git 忽略的文件，或编辑器、系统生成的文件：{paths}。请使用 --skip-ignored 跳过它们，或使用 --no-skip-ignored 上传它们',
     importMayRecreate:
       '{path} 可能已被其他客户端删除：其父节点可能删除过子节点，而该来源不含节点版本，无法判断是哪些。如仍要创建，请使用“skip”策略',
     redactedFormat: '不含敏感信息的导出必须使用默认格式，因为其他格式无法标明其中含有占位符',

@@ -1,0 +1,158 @@
+/**
+ * The table of hazards: everything that a job can warn about or be refused for, and how each route treats it. A guard
+ * raises a kind for a path, and the window, the console and the commands only read this table. The texts are in
+ * `core/messages/hazards.ts`, and docs/reference/hazards.md shows the same table to users.
+ */
+
+import type { FailureCode, NonUiErrorCode } from './failure-codes.ts';
+
+/** The console's `cp` and `mirror` take the options of `import`, `mv` those of `move`, and `deleteall` of `delete`. */
+export type HazardJob = 'import' | 'copy' | 'move' | 'delete';
+
+/** The options that only accept hazards. The commands and the console declare them from this list. */
+export const HAZARD_OPTIONS = {
+  '--accept-acl': {
+    jobs: ['import', 'copy', 'move'],
+    help: "write an ACL even if it widens the target's access, exposes a private value or is a substitute that locks out users",
+  },
+  '--keep-going': {
+    jobs: ['import', 'copy'],
+    help: 'write the other znodes if some cannot be written, instead of writing nothing',
+  },
+  '--accept-table-version': {
+    jobs: ['import', 'copy', 'move'],
+    help: 'overwrite a ClickHouse table even if that leaves its versions unequal',
+  },
+} as const satisfies Record<string, { readonly jobs: readonly HazardJob[]; readonly help: string }>;
+
+export type HazardOption = keyof typeof HAZARD_OPTIONS;
+
+/** The other options have a further effect, so each command declares them itself. */
+export type AcceptingOption = HazardOption | '--yes' | '--no-skip-ignored' | '--save-large';
+
+export interface HazardRule {
+  /**
+   * What happens unless the hazard is accepted. A terminal asks about every kind that does not only inform.
+   * - stops: a script is refused. A job without a plan ends before that write.
+   * - skips: a script with a plan is refused. Any other job, and one with `--keep-going`, skips the znode.
+   * - asks: a script continues with a warning.
+   * - informs: every route continues with a warning.
+   */
+  readonly effect: 'stops' | 'skips' | 'asks' | 'informs';
+  readonly option?: AcceptingOption;
+  /** The error code of the refusal. The default is NotConfirmed. */
+  readonly code?: FailureCode | NonUiErrorCode;
+  /** Set if a review makes such a write only if the user selects its row. */
+  readonly needsSelection?: true;
+  /** Set if a dry run that lists the hazard still exits with 0, because users run one in order to decide about it. */
+  readonly passesDryRun?: true;
+  /** Set if the warning is printed even with `--quiet`, because it may concern a secret. */
+  readonly ignoresQuiet?: true;
+  /** Set if an undo may not be able to revert the write. */
+  readonly limitsUndo?: true;
+}
+
+const INFORMS = { effect: 'informs' } as const;
+const ACCEPT_ACL = { option: '--accept-acl', code: 'AclNotAccepted' } as const;
+
+const RULES = {
+  // Access
+  lockout: { effect: 'asks', limitsUndo: true },
+  possibleLockout: { effect: 'informs', limitsUndo: true },
+  widensAccess: { effect: 'stops', ...ACCEPT_ACL, needsSelection: true },
+  opensParent: { effect: 'stops', ...ACCEPT_ACL },
+  publishesValue: { effect: 'stops', ...ACCEPT_ACL },
+  substituteAcl: { effect: 'skips', ...ACCEPT_ACL },
+  temporaryAcl: { effect: 'informs', ignoresQuiet: true },
+  notUndoable: { effect: 'informs', limitsUndo: true },
+  undoLimit: { effect: 'informs', limitsUndo: true },
+  widerThanParent: { effect: 'asks', ...ACCEPT_ACL, needsSelection: true },
+  aclNotCopied: { effect: 'asks', ...ACCEPT_ACL, needsSelection: true },
+  aclNotSaved: INFORMS,
+
+  // Sources and values
+  readOnlyServer: INFORMS,
+  lacksUnreadable: INFORMS,
+  strayFile: { effect: 'stops', option: '--no-skip-ignored', needsSelection: true, passesDryRun: true },
+  lineEndings: INFORMS,
+  exposesValue: { effect: 'skips', ...ACCEPT_ACL, needsSelection: true },
+  replacesPrivate: { effect: 'informs', needsSelection: true, ignoresQuiet: true },
+  erasesData: { effect: 'informs', needsSelection: true },
+  unmatchedExclusion: INFORMS,
+  keptAsTyped: INFORMS,
+  leftoverItem: INFORMS,
+  privateField: INFORMS,
+  flatKeys: INFORMS,
+  pathNotKept: INFORMS,
+  unequalTableVersions: { effect: 'stops', option: '--accept-table-version' },
+  tableVersionReset: INFORMS,
+  placeholders: { effect: 'informs', ignoresQuiet: true },
+
+  // Znodes that count as `same`, but are not proven identical
+  aclNotCompared: INFORMS,
+  childrenNotCompared: INFORMS,
+  dataNotCompared: INFORMS,
+
+  // Redacted exports
+  secretReplaced: INFORMS,
+  valueEmptied: INFORMS,
+  secretsMayRemain: INFORMS,
+
+  // Deletions
+  deletesMost: { effect: 'stops', option: '--yes', passesDryRun: true },
+  deletesMostFiles: { effect: 'asks', option: '--yes' },
+  largeValues: { effect: 'stops', option: '--save-large', code: 'LargeValues', passesDryRun: true },
+  hiddenAcl: { effect: 'skips', code: 'AclNotAccepted' },
+  counterReset: INFORMS,
+  inUse: INFORMS,
+  inUseSkipped: INFORMS,
+  heldLock: INFORMS,
+  applicationData: INFORMS,
+  keptByNumber: INFORMS,
+  notRestorable: { effect: 'asks', limitsUndo: true },
+
+  // Plans
+  needsAuth: INFORMS,
+  permissionUnknown: INFORMS,
+  writeFails: { effect: 'stops', option: '--keep-going', code: 'PlanIncomplete' },
+} as const satisfies Record<string, HazardRule>;
+
+export type HazardKind = keyof typeof RULES;
+export const HAZARDS: Readonly<Record<HazardKind, HazardRule>> = RULES;
+export const HAZARD_KINDS = Object.keys(RULES) as [HazardKind, ...HazardKind[]];
+
+/** The znodes for which a job has raised one kind of hazard. */
+export interface HazardFinding {
+  readonly kind: HazardKind;
+  readonly count: number;
+  /** The absolute paths of the first few. */
+  readonly paths: readonly string[];
+  /** What is wrong with each of `paths`, if the kind does not say it. */
+  readonly details?: readonly string[];
+  /** The number of znodes or files in the target, of which `count` are deleted. */
+  readonly total?: number;
+  /** The size of the large values. */
+  readonly bytes?: number;
+}
+
+/** A job that reverts earlier writes restores the ACLs that the target had, and deletes only what those writes created. */
+export const REVERT_HAZARDS: readonly HazardKind[] = ['widensAccess', 'opensParent', 'deletesMost', 'writeFails'];
+
+export const listHazardOptions = (job: string): HazardOption[] =>
+  (Object.keys(HAZARD_OPTIONS) as HazardOption[]).filter((option) =>
+    HAZARD_OPTIONS[option].jobs.some((each) => each === job),
+  );
+
+/** Returns the kinds that the given options accept. */
+export const listAcceptedHazards = (options: readonly AcceptingOption[]): HazardKind[] =>
+  HAZARD_KINDS.filter((kind) => options.some((option) => option === HAZARDS[kind].option));
+
+/** Whether a review makes a write only if the user selects it. */
+export const needsExplicitSelection = (kinds: readonly HazardKind[] = []): boolean =>
+  kinds.some((kind) => HAZARDS[kind].needsSelection);
+
+export const limitsUndo = (kind: HazardKind): boolean => HAZARDS[kind].limitsUndo === true;
+
+/** Whether a dry run with these undecided hazards exits with 1. */
+export const failsDryRun = (findings: readonly HazardFinding[] = []): boolean =>
+  findings.some(({ kind }) => HAZARDS[kind].passesDryRun !== true);

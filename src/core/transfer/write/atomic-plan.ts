@@ -1,0 +1,170 @@
+/**
+ * Executes the writes of a planned import or copy as one multi. Unlike a review, such a job has a policy, so it reads its
+ * znodes again after a conflict. It falls back to single writes if the multi keeps failing.
+ */
+
+import type { Atomicity } from '../../model/atomicity.ts';
+import { HazardRefusal } from '../../model/hazard-refusal.ts';
+import { toAbsolutePath } from '../../model/relative-path.ts';
+import { isUnwritable } from '../../model/skip-reasons.ts';
+import {
+  explainRejection,
+  NOT_WRITTEN,
+  sendMulti,
+  settleApplied,
+  toMultiOp,
+  type AtomicWriteDeps,
+  type MultiState,
+} from './atomic-write.ts';
+import { createConflictError } from './decide.ts';
+import { KEPT_EXTRA_ZNODE } from './extra-znodes.ts';
+import { describeUnwritable } from './node-reports.ts';
+import type { NodeWriteReport, WritePlanStep, WriteStep, ZnodeRereadResult } from './plan.ts';
+
+const MAX_CONFLICTS = 3;
+
+/** Makes writes one by one, and resolves when all have their outcome. */
+type WriteInStepsFn = (steps: readonly WriteStep[]) => Promise<void>;
+
+/**
+ * Sets `run.atomicity` if the writes are made in steps after all.
+ *
+ * @throws UsageError NothingWritten if the server rejects the multi, or Exists for the policy `stop`.
+ * @throws HazardRefusal if a write has become impossible since the plan.
+ */
+export async function writePlanAtomically(
+  deps: AtomicWriteDeps,
+  plan: AsyncIterable<readonly WritePlanStep[]>,
+  writeInSteps: WriteInStepsFn,
+): Promise<void> {
+  const transaction = new PlannedTransaction(deps);
+  const outcome = await transaction.attempt(plan).catch((error: unknown) => {
+    transaction.abandon();
+    throw error;
+  });
+
+  deps.run.atomicity = outcome;
+  if (outcome !== 'atomic') await transaction.writeInSteps(writeInSteps);
+}
+
+class PlannedTransaction {
+  readonly #deps: AtomicWriteDeps;
+  readonly #state: MultiState = { mayBeApplied: false };
+  /** The writes that have no outcome yet. */
+  #writes: WriteStep[] = [];
+  #isIncomplete = false;
+
+  constructor(deps: AtomicWriteDeps) {
+    this.#deps = deps;
+  }
+
+  /** Returns `atomic` if the multi was applied, and otherwise why the writes must be made in steps. */
+  async attempt(plan: AsyncIterable<readonly WritePlanStep[]>): Promise<Atomicity> {
+    const deps = this.#deps;
+    await this.#collect(plan);
+
+    for (let conflicts = 1; ; conflicts++) {
+      if (this.#isIncomplete) return 'incomplete';
+      if (this.#writes.some((step) => toMultiOp(step) === null)) return 'acl';
+
+      const result = await sendMulti(deps, this.#writes, this.#state);
+      if (result.kind === 'applied') {
+        settleApplied(deps, this.#writes.splice(0), result.outcomes);
+        return 'atomic';
+      }
+      if (result.kind === 'rejected' && !this.#keepsGoing) throw explainRejection(deps, this.#writes, result.error);
+      if (result.kind !== 'conflict') return 'rejected';
+      if (conflicts === MAX_CONFLICTS) return 'conflicts';
+
+      await this.#recheck();
+    }
+  }
+
+  /** Tells the undo history that the writes were not made, unless a lost reply leaves that open. */
+  abandon(): void {
+    for (const step of this.#writes.splice(0))
+      this.#deps.hooks.onFinalOutcome(step, NOT_WRITTEN, this.#state.mayBeApplied);
+  }
+
+  /** Deletes the extra znodes last, and only if all other writes have succeeded. */
+  async writeInSteps(write: WriteInStepsFn): Promise<void> {
+    const { run, hooks } = this.#deps;
+    const others = this.#writes.filter(({ act }) => act.kind !== 'remove');
+    this.#writes = this.#writes.filter(({ act }) => act.kind === 'remove');
+    await write(others).catch((error: unknown) => {
+      this.abandon();
+      throw error;
+    });
+
+    if (!this.#isIncomplete && run.report.counts.fail === 0) return write(this.#writes);
+    for (const step of this.#writes) {
+      hooks.onFinalOutcome(step, NOT_WRITTEN, false);
+      const note = { ...step.note, action: 'leave', ...KEPT_EXTRA_ZNODE } as const;
+      hooks.onSettled({ kind: 'note', relative: step.relative, note, leftOut: true, silent: false }, note);
+    }
+  }
+
+  get #keepsGoing(): boolean {
+    return this.#deps.run.hazards.accepts('writeFails');
+  }
+
+  async #collect(plan: AsyncIterable<readonly WritePlanStep[]>): Promise<void> {
+    const { run, hooks, root } = this.#deps;
+    for await (const steps of plan) {
+      // The whole batch is in the undo history already, so `abandon` must know all of its writes.
+      this.#writes.push(...steps.filter((step) => step.kind === 'write'));
+
+      for (const step of steps.filter((each) => each.kind === 'note')) {
+        hooks.onSettled(step, step.note);
+        this.#checkSkipped(toAbsolutePath(root, step.relative), step.note, step.leftOut);
+      }
+      await run.step();
+    }
+  }
+
+  /** The plan had no conflict and no impossible write, so another client has caused this one. */
+  #checkSkipped(path: string, report: NodeWriteReport, isLeftOut: boolean): void {
+    if (report.action === 'fail' && report.reason === 'exists') throw createConflictError(path, report.differences);
+    if (!isUnwritable(report, isLeftOut)) return;
+
+    if (!this.#keepsGoing)
+      throw new HazardRefusal([{ kind: 'writeFails', count: 1, paths: [path], details: [describeUnwritable(report)] }]);
+    this.#isIncomplete = true;
+  }
+
+  /** Reads all znodes again, and applies the job's policy to those that another client has changed. */
+  async #recheck(): Promise<void> {
+    const { endpoint, hooks } = this.#deps;
+    const checks = await endpoint.scheduler.map(this.#writes, undefined, async (step) => ({
+      step,
+      look: await step.recheck(false),
+    }));
+    await hooks.onBeforeRetry(checks);
+
+    const conflict = checks.find(({ look }) => look.stops !== null);
+    if (conflict !== undefined) throw createConflictError(conflict.step.path, conflict.look.stops ?? []);
+
+    this.#writes = checks.filter(({ look }) => look.outcome === null).map(({ step }) => step);
+    const settled = checks.flatMap(({ step, look }) => this.#applyRecheck(step, look));
+    for (const { path, report } of settled) this.#checkSkipped(path, report, false);
+  }
+
+  /** Updates the write. If it is no longer needed or allowed, returns its result. */
+  #applyRecheck(step: WriteStep, { outcome, act, note, now }: ZnodeRereadResult) {
+    const { hooks } = this.#deps;
+    step.note = note;
+    if (outcome === null) {
+      step.act = act ?? step.act;
+      step.czxid = now?.stat?.czxid ?? (step.act.kind === 'create' ? null : step.czxid);
+      return [];
+    }
+
+    const report: NodeWriteReport =
+      outcome.kind === 'refused'
+        ? { ...note, action: outcome.action, reason: outcome.reason, message: outcome.message }
+        : { ...note, action: 'same', differences: [] };
+    hooks.onFinalOutcome(step, NOT_WRITTEN, false);
+    hooks.onSettled(step, report);
+    return [{ path: step.path, report }];
+  }
+}

@@ -1,0 +1,14 @@
+/** Declares and reads the options that only accept hazards, as the table of hazards lists them. */
+
+import { Option, type Command } from 'commander';
+import { HAZARD_OPTIONS, listHazardOptions } from '#core/model/hazards.ts';
+import type { TransferCommandSettings } from './parsed-command.ts';
+
+export const createHazardOptions = (verb: string): Option[] =>
+  listHazardOptions(verb).map((flag) => new Option(flag, HAZARD_OPTIONS[flag].help));
+
+export function parseHazardOptions(command: Command): Pick<TransferCommandSettings, 'hazardOptions'> {
+  const isGiven = (flag: string): boolean => command.getOptionValueSource(new Option(flag).attributeName()) === 'cli';
+  const hazardOptions = listHazardOptions(command.name()).filter(isGiven);
+  return hazardOptions.length === 0 ? {} : { hazardOptions };
+}
