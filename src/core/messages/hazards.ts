@@ -81,6 +81,8 @@ export const hazardMessages = defineMessages('hazard', {
     'Saving for an undo would read {size} of large values, which can end a server whose heap is almost full.',
   hiddenAcl:
     'An undo could not restore the {n|ACL of {n} deleted znode|ACLs of {n} deleted znodes}, because digest hashes are hidden without ADMIN permission: {paths}.',
+  brokenSyntax: '{n} valid {n|value|values} would get a syntax error or a duplicate key: {paths}.',
+  invalidSyntax: '{n} new {n|value has|values have} a syntax error or a duplicate key: {paths}.',
   writeFails: '{n} {n|znode|znodes} cannot be written: {paths}.',
 });
 
@@ -133,6 +135,8 @@ export const hazardLabels = defineMessages('hazardLabel', {
   deletesMostFiles: 'deletes most of the folder',
   largeValues: 'large values',
   hiddenAcl: 'its ACL is lost',
+  brokenSyntax: 'breaks the syntax',
+  invalidSyntax: 'syntax error',
   writeFails: 'cannot be written',
 });
 
@@ -157,5 +161,6 @@ export const hazardAdvice = defineMessages('hazardAdvice', {
   inUseSkipped: 'Let the replica catch up or drop it, or use --include-in-use.',
   applicationData: 'Run "zooscope lens" to inspect the application.',
   keptByNumber: 'To delete more, narrow --where and omit --keep-newest.',
+  brokenSyntax: 'Correct the value, or use --no-check-syntax.',
   writeFails: 'Remove the cause, or use --keep-going to write the other znodes.',
 });

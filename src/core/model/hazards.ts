@@ -9,21 +9,13 @@ import type { FailureCode, NonUiErrorCode } from './failure-codes.ts';
 /** The console's `cp` and `mirror` take the options of `import`, `mv` those of `move`, and `deleteall` of `delete`. */
 export type HazardJob = 'import' | 'copy' | 'move' | 'delete';
 
-/** The options that only accept hazards. The commands and the console declare them from this list. */
+/** The options that only accept hazards. The commands and the console declare each one for the listed jobs. */
 export const HAZARD_OPTIONS = {
-  '--accept-acl': {
-    jobs: ['import', 'copy', 'move'],
-    help: "write an ACL even if it widens the target's access, exposes a private value or is a substitute that locks out users",
-  },
-  '--keep-going': {
-    jobs: ['import', 'copy'],
-    help: 'write the other znodes if some cannot be written, instead of writing nothing',
-  },
-  '--accept-table-version': {
-    jobs: ['import', 'copy', 'move'],
-    help: 'overwrite a ClickHouse table even if that leaves its versions unequal',
-  },
-} as const satisfies Record<string, { readonly jobs: readonly HazardJob[]; readonly help: string }>;
+  '--accept-acl': ['import', 'copy', 'move'],
+  '--keep-going': ['import', 'copy'],
+  '--accept-table-version': ['import', 'copy', 'move'],
+  '--no-check-syntax': ['import'],
+} as const satisfies Record<string, readonly HazardJob[]>;
 
 export type HazardOption = keyof typeof HAZARD_OPTIONS;
 
@@ -74,6 +66,8 @@ const RULES = {
   readOnlyServer: INFORMS,
   lacksUnreadable: INFORMS,
   strayFile: { effect: 'stops', option: '--no-skip-ignored', needsSelection: true, passesDryRun: true },
+  brokenSyntax: { effect: 'stops', option: '--no-check-syntax', needsSelection: true },
+  invalidSyntax: INFORMS,
   lineEndings: INFORMS,
   exposesValue: { effect: 'skips', ...ACCEPT_ACL, needsSelection: true },
   replacesPrivate: { effect: 'informs', needsSelection: true, ignoresQuiet: true },
@@ -140,7 +134,7 @@ export const REVERT_HAZARDS: readonly HazardKind[] = ['widensAccess', 'opensPare
 
 export const listHazardOptions = (job: string): HazardOption[] =>
   (Object.keys(HAZARD_OPTIONS) as HazardOption[]).filter((option) =>
-    HAZARD_OPTIONS[option].jobs.some((each) => each === job),
+    HAZARD_OPTIONS[option].some((each) => each === job),
   );
 
 /** Returns the kinds that the given options accept. */

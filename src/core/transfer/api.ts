@@ -25,6 +25,7 @@ import type { NodeKindResolver } from './source.ts';
 import type { KeyedMessage } from '../base/keyed-message.ts';
 import type { ValueDetails } from '../model/value-details.ts';
 import type { SettingsCopier, ValueComparer } from './values/ports.ts';
+import type { ValueGuard } from './write/value-guards.ts';
 
 export { CONFLICT_POLICIES, type ConflictPolicy } from './options.ts';
 export type { UndoBeforeImageStore, ZnodeBeforeImage } from './before-image-store.ts';
@@ -138,6 +139,8 @@ export type JobSpec =
       readonly only: readonly SelectedTransferZnode[] | null;
       /** Needed if `only` selects parts of znodes. Such a job must be reviewed, which ties it to the target's versions. */
       readonly copySettings?: SettingsCopier | undefined;
+      /** Further checks of each new value, which need something that the engine lacks, such as the user's files. */
+      readonly valueGuards?: readonly ValueGuard[] | undefined;
       /** Copies only these subtrees, each to its own target. It replaces `only`. */
       readonly mappings?: readonly SubtreeMapping[] | undefined;
       /** `list` prepares a review in a dry run. A selection limits the job to the reviewed writes. */

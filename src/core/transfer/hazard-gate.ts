@@ -70,11 +70,12 @@ export class HazardGate {
     if (this.accepts(kind)) return true;
 
     const { effect } = HAZARDS[kind];
+    if (effect === 'asks' || effect === 'informs') return true;
     if (effect === 'skips' && (!this.#isDryRun || this.accepts('writeFails'))) return false;
 
     const finding = addPath(this.#findings.get(kind) ?? { kind, count: 0, paths: [] }, path, detail);
-    if (effect === 'stops' && !this.#isDryRun) throw new HazardRefusal([finding]);
-    if (this.#isDryRun) this.#findings.set(kind, finding);
+    if (!this.#isDryRun) throw new HazardRefusal([finding]);
+    this.#findings.set(kind, finding);
     return true;
   }
 

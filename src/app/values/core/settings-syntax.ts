@@ -4,7 +4,7 @@ import { stripComments } from 'jsonc-parser';
 import { guessFieldSyntax } from '#core/values/fields/guess-syntax.ts';
 import { findJsonSyntaxProblem, offsetToLineColumn, type JsonSyntaxErrorKind } from '#core/values/json-text.ts';
 import { readPropertyLines, unescapeProperty } from '#core/values/properties-text.ts';
-import { findYamlFault, type YamlErrorKind } from './yaml-syntax.ts';
+import { findYamlFault, type YamlErrorKind } from '#core/values/syntax/yaml-syntax.ts';
 
 export type SyntaxCause =
   'tab' | 'indent' | 'colon' | 'comma' | 'trailingComma' | 'key' | 'value' | 'unclosed' | 'escape' | 'alias' | 'other';

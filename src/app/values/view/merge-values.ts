@@ -6,7 +6,7 @@ import { buildValueDiffSides, reencodeEditedValue, type LayeredValueEdit } from 
 import { mergeInWorker } from './merge-in-worker.ts';
 import { encodeUtf8Text } from './utf8-text.ts';
 import { detectValueKind } from './value-kind.ts';
-import { findValueSyntaxProblem } from './value-syntax.ts';
+import { findValueSyntaxProblem } from '#core/values/syntax/value-syntax.ts';
 import { MAX_BYTES_TO_OPEN_AS_TEXT } from './view-mode.ts';
 import { checkYamlInWorker } from './yaml-checker.ts';
 

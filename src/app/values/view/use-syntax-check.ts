@@ -9,7 +9,7 @@ import {
   findValueSyntaxProblem,
   type ValueSyntaxInput,
   type ValueSyntaxProblem,
-} from './value-syntax.ts';
+} from '#core/values/syntax/value-syntax.ts';
 import { checkDuplicateKeysInWorker, checkYamlInWorker } from './yaml-checker.ts';
 
 export interface DisplayedSyntaxError extends ValueSyntaxProblem {

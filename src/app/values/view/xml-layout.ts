@@ -5,7 +5,7 @@
  */
 
 import { getIndentForDepth } from '#core/values/json-text.ts';
-import { findXmlSyntaxProblem } from './xml-text.ts';
+import { findXmlSyntaxProblem } from '#core/values/syntax/xml-text.ts';
 
 /**
  * Matches one token of well-formed XML: a comment, CDATA section, processing instruction, doctype, end tag, start tag

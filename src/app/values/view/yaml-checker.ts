@@ -1,14 +1,7 @@
 /** Checks YAML and finds duplicate keys in a worker, because the parsers are large and need seconds for a megabyte. */
 
-import type { DuplicateKey, DuplicateKeyRequest } from '../core/duplicate-keys.ts';
-import type { YamlFault } from '../core/yaml-syntax.ts';
+import type { DuplicateKeyChecker, YamlChecker } from '#core/values/syntax/value-syntax.ts';
 import { createWorkerQueue } from './worker-queue.ts';
-
-/** Resolves to `unchecked` if the check failed or ran out of time. Never rejects. */
-type WorkerCheck<Request, Result> = (request: Request) => Promise<Result | 'unchecked' | null>;
-
-export type YamlChecker = WorkerCheck<string, YamlFault>;
-export type DuplicateKeyChecker = WorkerCheck<DuplicateKeyRequest, DuplicateKey>;
 
 export const YAML_CHECK_TIMEOUT_MS = 10_000;
 

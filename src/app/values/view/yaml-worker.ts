@@ -3,8 +3,8 @@
  * `DuplicateKeyRequest` with the key. Null means that there is none.
  */
 
-import { findNewDuplicateKey, type DuplicateKeyRequest } from '../core/duplicate-keys.ts';
-import { findYamlFault } from '../core/yaml-syntax.ts';
+import { findNewDuplicateKey, type DuplicateKeyRequest } from '#core/values/syntax/duplicate-keys.ts';
+import { findYamlFault } from '#core/values/syntax/yaml-syntax.ts';
 
 self.addEventListener('message', ({ data }: MessageEvent<string | DuplicateKeyRequest>) =>
   self.postMessage(typeof data === 'string' ? findYamlFault(data) : findNewDuplicateKey(data)),

@@ -39,6 +39,7 @@ import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts
 import { guardTableVersions } from '../write/table-versions.ts';
 import { guardUnreadableTargets } from '../write/unreadable-targets.ts';
 import { guardUnstatedAcls } from '../write/unstated-acls.ts';
+import type { ValueChecks } from '../write/value-guards.ts';
 import { WideningGuard } from '../write/widening-guard.ts';
 
 /**
@@ -62,6 +63,7 @@ export interface WriteSubtreeOptions extends WriteOptions {
   readonly counters: SequenceCounterCopier;
   readonly privateValues: PrivateValueIndex | null;
   readonly partialCopies?: PartialCopies | undefined;
+  readonly valueChecks: ValueChecks | null;
   readonly mode: WriteMode;
   /** Set if the pass must not widen access. See `WideningGuard`. */
   readonly hasPrivateSourceParent?: ((path: string) => Promise<boolean>) | undefined;
@@ -141,7 +143,8 @@ async function writePasses(
     const read =
       differences?.read((after, within) => readPairs(run, opened, options, after, within)) ??
       readPairs(run, opened, options, from?.at ?? null, null, (pairs) => counters.observe(pairs));
-    const pairs = countChanged(run, privateValues?.observe(read, readAgain) ?? read);
+    const checked = options.valueChecks?.observe(run, read) ?? read;
+    const pairs = countChanged(run, privateValues?.observe(checked, readAgain) ?? checked);
     return predict(options.recorder?.observe(pairs) ?? pairs);
   };
   const executeFirstPass = async (pairs: ZnodePairStream, start: JobCheckpoint | null) => {
@@ -216,6 +219,7 @@ async function createStrategy(
   else if (mode.kind === 'reviewed')
     strategy = limitToReviewedWrites(strategy, tokenRules, mode.selection, rules.isOwnChange);
 
+  strategy = options.valueChecks?.adapt(strategy, raise) ?? strategy;
   strategy = guardUnstatedAcls(strategy, options.privateValues, session, raise);
   if (run.options.dryRun && policy !== 'skip') strategy = guardUnreadableTargets(strategy, raise);
   if (run.options.acl) return strategy;

@@ -52,6 +52,7 @@ import { DifferenceRecorder, type PlannedDifferences } from '../write/planned-di
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { PrivateValueIndex } from '../write/private-values.ts';
 import type { NodeWriteStrategy } from '../write/strategy.ts';
+import { guardSyntax, ValueChecks } from '../write/value-guards.ts';
 import { hasPrivateParent } from './source-parent.ts';
 import { isTargetEmpty, validateSource } from './validate-source.ts';
 import { writeSubtree, type WriteMode, type WriteSubtreeOptions } from './write-subtree.ts';
@@ -275,10 +276,18 @@ async function prepareCopy(
     trimLists,
     from: checkpoint,
     privateValues,
+    valueChecks: createValueChecks(spec, opened),
     partialCopies: createPartialCopies(run, spec, opened),
     ...(adaptStrategy && { adaptStrategy }),
   };
   return { ...source, spec, checkpoint, options, counters, targetNodes };
+}
+
+/** People edit the files of a folder. Any other source holds values as they were stored, or single settings. */
+function createValueChecks(spec: CopySpec, { file }: OpenedSubtree): ValueChecks | null {
+  const guards = [...(file?.metadata.format === 'dir' ? [guardSyntax] : []), ...(spec.valueGuards ?? [])];
+  if (guards.length === 0 || isReviewed(spec)) return null;
+  return new ValueChecks(guards, spec.to.path, policyAllowsRemoval(spec.policy));
 }
 
 /** An import of the target's own export keeps later changes. Only a move has its own adapter, and it reads no file. */

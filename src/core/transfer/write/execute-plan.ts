@@ -126,7 +126,9 @@ async function createPlanner(
   before: UndoBeforeImageStore | null,
 ): Promise<TransferWritePlanner> {
   const { target, acls, from, counters } = options;
-  const strategy = run.options.isUndoable ? keepUnsavableZnodes(options.strategy, run.hazards.below(target.path)) : options.strategy;
+  const strategy = run.options.isUndoable
+    ? keepUnsavableZnodes(options.strategy, run.hazards.below(target.path))
+    : options.strategy;
 
   const endpoint = run.endpoint(target);
   // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that

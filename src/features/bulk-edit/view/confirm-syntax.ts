@@ -2,7 +2,7 @@
 
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { ask } from '#app/values/view/mask-questions.ts';
-import { findDuplicateKeyProblem, findValueSyntaxProblem } from '#app/values/view/value-syntax.ts';
+import { findDuplicateKeyProblem, findValueSyntaxProblem } from '#core/values/syntax/value-syntax.ts';
 import { checkDuplicateKeysInWorker, checkYamlInWorker } from '#app/values/view/yaml-checker.ts';
 import { formatPathsInText } from '#core/values/readable-names.ts';
 import type { ValueChangePreview } from './preview-rows.ts';

@@ -5,7 +5,7 @@
 
 import type { ConfigEntriesReport, ConfigEntry } from '../contract.ts';
 import { toTextForSyntaxCheck } from '#app/values/view/use-syntax-check.ts';
-import type { ValueSyntaxInput } from '#app/values/view/value-syntax.ts';
+import type { ValueSyntaxInput } from '#core/values/syntax/value-syntax.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 

@@ -157,8 +157,9 @@ export function addBasicCommands(
       // The system shell has passed this operator on, so the user quoted it as data.
       if (access === 'write' && isShellOperator(args[1] ?? '') && !args.includes('--')) args.unshift('--');
       const flags = consoleOptions.flatMap((option) => {
-        const value = command.getOptionValue(option.attributeName()) as string | true | undefined;
-        return value === undefined ? [] : [option.long ?? option.short ?? '', ...(value === true ? [] : [value])];
+        if (command.getOptionValueSource(option.attributeName()) !== 'cli') return [];
+        const value = command.getOptionValue(option.attributeName()) as string | boolean;
+        return [option.long ?? option.short ?? '', ...(typeof value === 'string' ? [value] : [])];
       });
       const { yes = false, dryRun = false } = command.opts<{ yes?: boolean; dryRun?: boolean }>();
       onParsed({

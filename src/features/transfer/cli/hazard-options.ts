@@ -1,11 +1,12 @@
 /** Declares and reads the options that only accept hazards, as the table of hazards lists them. */
 
 import { Option, type Command } from 'commander';
-import { HAZARD_OPTIONS, listHazardOptions } from '#core/model/hazards.ts';
+import { HAZARD_OPTION_TEXTS } from '#core/messages/hazard-options.ts';
+import { listHazardOptions } from '#core/model/hazards.ts';
 import type { TransferCommandSettings } from './parsed-command.ts';
 
 export const createHazardOptions = (verb: string): Option[] =>
-  listHazardOptions(verb).map((flag) => new Option(flag, HAZARD_OPTIONS[flag].help));
+  listHazardOptions(verb).map((flag) => new Option(flag, HAZARD_OPTION_TEXTS[`option.${flag}`]));
 
 export function parseHazardOptions(command: Command): Pick<TransferCommandSettings, 'hazardOptions'> {
   const isGiven = (flag: string): boolean => command.getOptionValueSource(new Option(flag).attributeName()) === 'cli';

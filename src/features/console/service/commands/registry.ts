@@ -1,5 +1,6 @@
 /** The registry of all console commands and their aliases, and the `help` command that is generated from it. */
 
+import { addHazardFlagHelp } from '../writing/hazard-flags.ts';
 import { createUsageError } from '../console-error.ts';
 import type { ConsoleCommandGroup, ConsoleCommand, CommandInvocation } from '../invocation.ts';
 import { isConsoleTextKey } from '../texts/texts.ts';
@@ -87,7 +88,8 @@ function help(call: CommandInvocation): void {
   const found = getConsoleCommand(call.args.text('command'));
   const { aliases, older } = found.command;
   const key = `help.${found.name}`;
-  const text = call.text(isConsoleTextKey(key) ? key : 'help.flwc');
+  const ownHelp = call.text(isConsoleTextKey(key) ? key : 'help.flwc');
+  const text = addHazardFlagHelp(call.state.translation, ownHelp, found.command.usage);
   call.printResult([{ text: formatUsageLine(found), strong: true }, `\n${text}`], {
     usage: formatUsageLine(found),
     text,

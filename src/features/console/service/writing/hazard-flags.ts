@@ -1,14 +1,20 @@
-/** Declares and reads the flags that accept hazards, as the table of hazards lists them. */
+/** Declares and reads the flags that accept hazards, and refuses a script that lacks one. */
 
+import type { Translation } from '#core/base/keyed-message.ts';
+import { HazardRefusal } from '#core/model/hazard-refusal.ts';
 import {
   HAZARD_OPTIONS,
   listAcceptedHazards,
   listHazardOptions,
   type AcceptingOption,
+  type HazardFinding,
   type HazardJob,
   type HazardKind,
+  type HazardOption,
 } from '#core/model/hazards.ts';
+import { ConsoleError } from '../console-error.ts';
 import type { CommandInvocation } from '../invocation.ts';
+import { formatConsoleText } from '../texts/texts.ts';
 
 const FLAGS = [...Object.keys(HAZARD_OPTIONS), '--no-skip-ignored', '--save-large'] as AcceptingOption[];
 
@@ -22,3 +28,19 @@ export function listFlagAcceptances({ args, scope }: CommandInvocation): HazardK
   const given = FLAGS.filter((flag) => args.isEnabled(flag));
   return listAcceptedHazards(scope.flags.yes ? [...given, '--yes'] : given);
 }
+
+/** Adds a line for each flag in a command's usage that its own help does not describe. */
+export function addHazardFlagHelp(translation: Translation, help: string, usage: string): string {
+  const lines = (Object.keys(HAZARD_OPTIONS) as HazardOption[])
+    .filter((flag) => usage.includes(`[${flag}]`) && !help.includes(flag))
+    .map((flag) => `  ${flag}  ${formatConsoleText(translation, `option.${flag}`)}`);
+  return [help, ...lines].join('\n');
+}
+
+/** @throws HazardRefusal unless a question follows, or this is a dry run. `--yes` accepts only its own hazards. */
+export function throwIfScriptHasHazards(call: CommandInvocation, hazards: readonly HazardFinding[]): void {
+  const { dryRun, yes } = call.scope.flags;
+  if (hazards.length > 0 && !dryRun && (yes || !call.output.canAsk)) throw new HazardRefusal(hazards);
+}
+
+export const createDryRunRefusal = (): ConsoleError => new ConsoleError('failed', 'wouldBeRefused', {}, 'notAll');

@@ -4,13 +4,17 @@ import { findFormatForPath } from '#app/values/core/custom-formats.ts';
 import { decodeWithFormat, type FormatContext } from '#app/values/service/format-codec.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { describeHazardWithAdvice } from '#core/model/hazard-refusal.ts';
+import { HAZARDS, type HazardFinding } from '#core/model/hazards.ts';
 import { isSystemPath } from '#core/transfer/path-guards.ts';
 import { countSecretMasks } from '#core/values/secrets.ts';
+import type { ValueWrite as SyntaxCheckedWrite } from '#core/values/syntax/broken-value.ts';
 import { decodeValueAsText } from '#core/values/value-text.ts';
 import { ConsoleError } from '../console-error.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import { findLostFormat, isUnencodedText } from '../stored-values.ts';
 import type { ConsoleTextKey, ConsoleTextParams } from '../texts/texts.ts';
+import { createDryRunRefusal, throwIfScriptHasHazards } from './hazard-flags.ts';
 
 const PLAIN_TEXT_SAMPLE = 'This text is not encoded!';
 
@@ -65,20 +69,40 @@ export async function reviewNewValue(
   }
   if (addsSecretMask(before, after)) problems.push({ key: 'addsMask', params: { path }, isEvident: true });
 
-  throwIfUnconfirmed(call, problems);
+  const hazards = await findSyntaxHazards(call, { path, data: after, previous: before });
+  throwIfUnconfirmed(call, problems, hazards.filter(stopsScript));
   for (const { key, params } of problems) call.warn(key, params);
-  return { before, after, hasWarned: problems.length > 0 };
+  for (const hazard of hazards) call.warn('jobWarning', { problem: describeHazardWithAdvice(hazard) });
+  if (call.scope.flags.dryRun && hazards.some(stopsScript)) throw createDryRunRefusal();
+
+  return { before, after, hasWarned: problems.length > 0 || hazards.some(stopsScript) };
+}
+
+const stopsScript = ({ kind }: HazardFinding): boolean => HAZARDS[kind].effect === 'stops';
+
+/** Only `set` takes a whole value from the user, and has the flag. An edit of one field keeps the syntax valid. */
+async function findSyntaxHazards(call: CommandInvocation, write: SyntaxCheckedWrite): Promise<HazardFinding[]> {
+  if (call.name !== 'set' || call.args.has('--field') || call.args.isEnabled('--no-check-syntax')) return [];
+
+  const { findSyntaxHazard } = await import('#core/values/syntax/broken-value.ts');
+  const found = await findSyntaxHazard(write);
+  return found === null ? [] : [{ kind: found.kind, count: 1, paths: [write.path], details: [found.detail] }];
 }
 
 const refusesProblems = ({ output, scope: { flags } }: CommandInvocation): boolean =>
   !output.canAsk && !flags.yes && !flags.dryRun;
 
 /** Unlike `confirmWrite`, this prints no preview, which would put the plain text of an encrypted value into a log. */
-function throwIfUnconfirmed(call: CommandInvocation, problems: readonly ValueProblem[]): void {
-  const evident = problems.filter(({ isEvident }) => isEvident);
-  if (evident.length === 0 || !refusesProblems(call)) return;
+function throwIfUnconfirmed(
+  call: CommandInvocation,
+  problems: readonly ValueProblem[],
+  hazards: readonly HazardFinding[],
+): void {
+  const evident = refusesProblems(call) ? problems.filter(({ isEvident }) => isEvident) : [];
+  if (evident.length === 0) return throwIfScriptHasHazards(call, hazards);
 
-  const text = evident.map(({ key, params }) => call.text(key, params)).join(' ');
+  const texts = evident.map(({ key, params }) => call.text(key, params));
+  const text = [...hazards.map((hazard) => describeHazardWithAdvice(hazard).text), ...texts].join(' ');
   throw new ConsoleError('usage', 'valueNotConfirmed', { problems: text }, 'notConfirmed');
 }
 

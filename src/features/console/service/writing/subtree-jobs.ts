@@ -6,7 +6,7 @@
 import { onCancel } from '#core/base/signal.ts';
 import { getJobWarningMessageParams } from '#core/model/warning-message.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { describeHazard, describeHazardWithAdvice, HazardRefusal } from '#core/model/hazard-refusal.ts';
+import { describeHazard, describeHazardWithAdvice } from '#core/model/hazard-refusal.ts';
 import { failsDryRun, type HazardFinding } from '#core/model/hazards.ts';
 import { formatWarningPaths, type JobWarning } from '#core/model/job-warnings.ts';
 import { countExpectedSkips, isWrittenWithoutAcl } from '#core/model/skip-reasons.ts';
@@ -32,7 +32,7 @@ import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 import { confirmWrite, throwIfSessionReadOnly, type WriteRiskLevel } from './confirm-write.ts';
 import { addCounterFlagHint } from './counter-flags.ts';
-import { listFlagAcceptances } from './hazard-flags.ts';
+import { createDryRunRefusal, listFlagAcceptances, throwIfScriptHasHazards } from './hazard-flags.ts';
 import { toConsoleWriteSession, getUndoIdField, pushUndoEntry, printUndoHint } from './undo-stack.ts';
 import type { ChangeLabel, NodeToDelete } from '#app/writes/service/change.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
@@ -275,22 +275,6 @@ function describeJob(spec: ConfirmedJobOptions['work']) {
   return { path: findCommonAncestor([moved.from, moved.to]), job: 'move', moved: [moved] };
 }
 
-/**
- * Shows the hazards that no flag has accepted, if a question follows or this is a dry run.
- *
- * @throws HazardRefusal in a script. `--yes` answers no question about another hazard than its own.
- */
-function reportHazards(call: CommandInvocation, hazards: readonly HazardFinding[], printPreview: () => void): void {
-  const { dryRun, yes } = call.scope.flags;
-  if (hazards.length === 0) return;
-  if (!dryRun && (yes || !call.output.canAsk)) throw new HazardRefusal(hazards);
-
-  printWarnings(call, hazards, describeHazardWithAdvice);
-  if (!dryRun || !failsDryRun(hazards)) return;
-  printPreview();
-  throw new ConsoleError('failed', 'wouldBeRefused', {}, 'notAll');
-}
-
 /** Previews a job with a dry run, asks for confirmation, and then runs it. */
 export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJobOptions): Promise<void> {
   const { work: spec, session = call.session, weight = 'many', nodesMax = 0, skipIgnored } = job;
@@ -318,9 +302,11 @@ export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJo
     preview.warnings.filter(({ kind }) => !hazards.some((each) => each.kind === kind)),
   );
   if (nodesMax > 0 && total > nodesMax) throw createCommandError('moreThanAllowed', { nodes: total, most: nodesMax });
-  reportHazards(call, hazards, print);
-  if (call.scope.flags.dryRun && preview.isIncomplete) {
+  throwIfScriptHasHazards(call, hazards);
+  printWarnings(call, hazards, describeHazardWithAdvice);
+  if (call.scope.flags.dryRun && (failsDryRun(hazards) || preview.isIncomplete)) {
     print();
+    if (failsDryRun(hazards)) throw createDryRunRefusal();
     preview.check(true);
   }
   if (!hasWrites) {

@@ -1,6 +1,6 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
-import { findYamlFault } from '#app/values/core/yaml-syntax.ts';
+import { findYamlFault } from '#core/values/syntax/yaml-syntax.ts';
 import { MAX_MERGE_BYTES, mergeValues, type MergeSides } from '#app/values/view/merge-values.ts';
 import { createWorkerQueue } from '#app/values/view/worker-queue.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatJson, findJsonSyntaxProblem, minifyJson } from '#core/values/json-text.ts';
 import { formatXml, minifyXml } from '#app/values/view/xml-layout.ts';
-import { findXmlSyntaxProblem } from '#app/values/view/xml-text.ts';
+import { findXmlSyntaxProblem } from '#core/values/syntax/xml-text.ts';
 
 describe('JSON', () => {
   const valid = [

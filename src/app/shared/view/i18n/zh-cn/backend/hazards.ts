@@ -57,6 +57,8 @@ export const hazard: BackendTranslations<typeof hazardMessages> = {
     deletesMostFiles: '导出将删除文件夹中 {total} 个文件里的 {n} 个：{paths}。',
     largeValues: '为撤销而保存时需要读取 {size} 的大值，堆内存将满的服务器可能因此退出。',
     hiddenAcl: '没有 ADMIN 权限时 digest 哈希会被隐藏，因此撤销时无法恢复 {n} 个被删除节点的 ACL：{paths}。',
+    brokenSyntax: '{n} 个原本有效的值将出现语法错误或重复的键：{paths}。',
+    invalidSyntax: '{n} 个新值含有语法错误或重复的键：{paths}。',
     writeFails: '{n} 个节点无法写入：{paths}。',
   },
 };
@@ -111,11 +113,13 @@ export const hazardLabel: BackendTranslations<typeof hazardLabels> = {
     deletesMostFiles: '删除文件夹的大部分文件',
     largeValues: '大值',
     hiddenAcl: 'ACL 将丢失',
+    brokenSyntax: '会破坏语法',
+    invalidSyntax: '语法错误',
     writeFails: '无法写入',
   },
 };
 
-export const hazardOptions: BackendTranslations<typeof hazardAdvice> = {
+export const hazardNextStep: BackendTranslations<typeof hazardAdvice> = {
   area: 'hazardAdvice',
   messages: {
     widensAccess: '请使用 --inherit-acl 保留目标的 ACL，或使用 --accept-acl 写入来源的 ACL。',
@@ -136,6 +140,7 @@ export const hazardOptions: BackendTranslations<typeof hazardAdvice> = {
     inUseSkipped: '请等待副本追上或删除该副本，或使用 --include-in-use。',
     applicationData: '运行“zooscope lens”可检查该应用。',
     keptByNumber: '如需删除更多节点，请缩小 --where 的范围并去掉 --keep-newest。',
+    brokenSyntax: '请改正该值，或使用 --no-check-syntax。',
     writeFails: '请排除原因，或使用 --keep-going 写入其余节点。',
   },
 };

@@ -1,12 +1,18 @@
 /** Checks the syntax of an edited value in every text format that Zooscope recognises. */
 
-import { guessFieldSyntax } from '#core/values/fields/guess-syntax.ts';
-import { findJsonSyntaxProblem, offsetToLineColumn, type JsonSyntaxErrorKind } from '#core/values/json-text.ts';
-import { isPropertiesName } from '#core/values/properties-text.ts';
-import { detectTextKind, type TextValueKind } from '#core/values/text-kind.ts';
-import type { YamlErrorKind } from '../core/yaml-syntax.ts';
+import { guessFieldSyntax } from '../fields/guess-syntax.ts';
+import { findJsonSyntaxProblem, offsetToLineColumn, type JsonSyntaxErrorKind } from '../json-text.ts';
+import { isPropertiesName } from '../properties-text.ts';
+import { detectTextKind, type TextValueKind } from '../text-kind.ts';
+import type { DuplicateKey, DuplicateKeyRequest } from './duplicate-keys.ts';
+import type { YamlErrorKind, YamlFault } from './yaml-syntax.ts';
 import type { XmlErrorKind } from './xml-text.ts';
-import type { DuplicateKeyChecker, YamlChecker } from './yaml-checker.ts';
+
+/** The window runs the parsers in a worker. A check resolves to `unchecked` if it fails or runs out of time. */
+type ParserCheck<Request, Result> = (request: Request) => Promise<Result | 'unchecked' | null>;
+
+export type YamlChecker = ParserCheck<string, YamlFault>;
+export type DuplicateKeyChecker = ParserCheck<DuplicateKeyRequest, DuplicateKey>;
 
 export interface ValueSyntaxInput {
   readonly text: string;
@@ -54,7 +60,7 @@ const isPropertiesFile = (text: string, path: string): boolean =>
   isPropertiesName(path) && guessFieldSyntax(text, path) === 'properties';
 
 /** A broken edit may no longer look like its format, so the stored text and the znode's name come first. */
-function chooseFormat({ text, previous, path, selected, shown }: ValueSyntaxInput): TextValueKind {
+export function chooseFormat({ text, previous, path, selected, shown }: ValueSyntaxInput): TextValueKind {
   if (isPropertiesFile(previous || text, path)) return selected ?? 'properties';
 
   const extension = /\.(json|xml|yaml|yml|properties)$/.exec(path)?.[1]?.replace('yml', 'yaml');

@@ -1,10 +1,10 @@
 /** Finds a key that an edit has repeated. Applications then drop one of the values, or reject the text. */
 
-import { parseJsonFields } from '#core/values/fields/json-fields.ts';
-import { listAllFields, listPathSteps, type FieldParser } from '#core/values/fields/model.ts';
-import { parsePropertiesFields } from '#core/values/fields/properties-fields.ts';
-import { MAX_SETTINGS_LENGTHS, type SettingsSyntax } from '#core/values/fields/read-settings.ts';
-import { parseYamlFields } from '#core/values/fields/yaml-fields.ts';
+import { parseJsonFields } from '../fields/json-fields.ts';
+import { listAllFields, listPathSteps, type FieldParser } from '../fields/model.ts';
+import { parsePropertiesFields } from '../fields/properties-fields.ts';
+import { MAX_SETTINGS_LENGTHS, type SettingsSyntax } from '../fields/read-settings.ts';
+import { parseYamlFields } from '../fields/yaml-fields.ts';
 
 export interface DuplicateKeyRequest {
   readonly syntax: SettingsSyntax;

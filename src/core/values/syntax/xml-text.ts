@@ -4,7 +4,7 @@
  */
 
 import { parseXml, XmlError } from '@rgrove/parse-xml';
-import { offsetToLineColumn, type TextSyntaxProblem } from '#core/values/json-text.ts';
+import { offsetToLineColumn, type TextSyntaxProblem } from '../json-text.ts';
 
 export type XmlErrorKind =
   | 'empty'

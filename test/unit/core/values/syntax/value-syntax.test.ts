@@ -1,12 +1,12 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { findNewDuplicateKey } from '#app/values/core/duplicate-keys.ts';
-import { findYamlFault } from '#app/values/core/yaml-syntax.ts';
+import { findNewDuplicateKey } from '#core/values/syntax/duplicate-keys.ts';
+import { findYamlFault } from '#core/values/syntax/yaml-syntax.ts';
 import {
   findDuplicateKeyProblem,
   findValueSyntaxProblem,
   MAX_SYNTAX_CHECK_LENGTH,
   type ValueSyntaxInput,
-} from '#app/values/view/value-syntax.ts';
+} from '#core/values/syntax/value-syntax.ts';
 import { createYamlChecker, YAML_CHECK_TIMEOUT_MS } from '#app/values/view/yaml-checker.ts';
 
 const YAML = 'host: db\nport: 8080\n';

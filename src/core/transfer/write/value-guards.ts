@@ -1,0 +1,112 @@
+/** Runs the guards that examine the value of a write. They may be slow, so a job checks each changed value only once. */
+
+import type { HazardKind } from '../../model/hazards.ts';
+import { toAbsolutePath } from '../../model/relative-path.ts';
+import { cancellableSleep } from '../../tasks/cancel.ts';
+import type { ValueWrite } from '../../values/syntax/broken-value.ts';
+import type { RaiseHazardFn } from '../hazard-gate.ts';
+import { isSameNodeData } from '../record.ts';
+import type { TransferJobRun } from '../run.ts';
+import { asNodeRecord } from '../source.ts';
+import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
+import { addReportWarnings } from './node-reports.ts';
+import type { NodeWriteStrategy } from './strategy.ts';
+
+/** Parsing must not block the window's backend, or the session's pings. */
+const MAX_BUSY_MS = 40;
+
+interface ValueHazard {
+  readonly kind: HazardKind;
+  readonly detail?: string;
+}
+
+/** Resolves to null if the write is harmless. The kind's effect must not be `skips`. */
+export type ValueGuard = (write: ValueWrite) => Promise<ValueHazard | null>;
+
+/** Most jobs need no parser, so it is loaded on first use. */
+export const guardSyntax: ValueGuard = async (write) =>
+  (await import('../../values/syntax/broken-value.ts')).findSyntaxHazard(write);
+
+export class ValueChecks {
+  readonly #guards: readonly ValueGuard[];
+  readonly #root: string;
+  readonly #overwrites: boolean;
+  /** The hazards by relative path. */
+  readonly #found = new Map<string, ValueHazard[]>();
+  #hasSeenAll = false;
+
+  /** @param overwrites Whether the job changes existing znodes. */
+  constructor(guards: readonly ValueGuard[], root: string, overwrites: boolean) {
+    this.#guards = guards;
+    this.#root = root;
+    this.#overwrites = overwrites;
+  }
+
+  /** Checks the values of the first complete pass. Later passes use its results. */
+  async *observe(run: TransferJobRun, pairs: ZnodePairStream): ZnodePairStream {
+    if (this.#hasSeenAll) return yield* pairs;
+
+    const { clock } = run.deps;
+    for await (const batch of pairs) {
+      let busySinceMs = clock.monotonicMs();
+      for (const pair of batch) {
+        const write = this.#toWrite(pair);
+        if (write === null) continue;
+
+        await this.#check(pair.path, write);
+        if (clock.monotonicMs() - busySinceMs < MAX_BUSY_MS) continue;
+
+        await cancellableSleep(clock, 0, run.control.signal);
+        busySinceMs = clock.monotonicMs();
+      }
+      yield batch;
+    }
+    this.#hasSeenAll = true;
+  }
+
+  /** Raises the hazards of the values that the strategy writes, and adds them to its warnings. */
+  adapt(strategy: NodeWriteStrategy, raise: RaiseHazardFn): NodeWriteStrategy {
+    const raiseAll = (path: string): HazardKind[] =>
+      (this.#found.get(path) ?? []).map(({ kind, detail }) => {
+        raise(kind, path, detail);
+        return kind;
+      });
+
+    return {
+      ...strategy,
+      choose(path, a, b, isOwnChange) {
+        const choice = strategy.choose(path, a, b, isOwnChange);
+        if (choice?.decision.action !== 'change' || !choice.decision.differences.includes('data')) return choice;
+
+        const kinds = raiseAll(path);
+        if (kinds.length === 0) return choice;
+        return {
+          ...choice,
+          decision: { ...choice.decision, warnings: [...(choice.decision.warnings ?? []), ...kinds] },
+        };
+      },
+      reviewCreate(path, planned, ...rest) {
+        const report = addReportWarnings(planned, raiseAll(path));
+        return strategy.reviewCreate?.(path, report, ...rest) ?? report;
+      },
+    };
+  }
+
+  #toWrite({ path, a, b }: ZnodeEntryPair): ValueWrite | null {
+    const source = asNodeRecord(a);
+    const current = asNodeRecord(b);
+    if (!source?.data?.length) return null;
+    if (b !== null && (current === null || !this.#overwrites || isSameNodeData(source.data, current.data))) return null;
+
+    return { path: toAbsolutePath(this.#root, path), data: source.data, previous: current?.data ?? null };
+  }
+
+  async #check(path: string, write: ValueWrite): Promise<void> {
+    const hazards: ValueHazard[] = [];
+    for (const guard of this.#guards) {
+      const hazard = await guard(write);
+      if (hazard !== null) hazards.push(hazard);
+    }
+    if (hazards.length > 0) this.#found.set(path, hazards);
+  }
+}
