@@ -80,7 +80,7 @@ export const hazardMessages = defineMessages('hazard', {
   largeValues:
     'Saving for an undo would read {size} of large values, which can end a server whose heap is almost full.',
   hiddenAcl:
-    'An undo could not restore the {n|ACL of {n} deleted znode|ACLs of {n} deleted znodes}, because digest hashes are hidden without ADMIN permission: {paths}.',
+    'The deletion loses the {n|ACL of {n} znode|ACLs of {n} znodes}, because digest hashes are hidden without ADMIN permission: {paths}. An undo can only restore {n|the value|the values}, with a substitute ACL.',
   brokenSyntax: '{n} valid {n|value|values} would get a syntax error or a duplicate key: {paths}.',
   invalidSyntax: '{n} new {n|value has|values have} a syntax error or a duplicate key: {paths}.',
   writeFails: '{n} {n|znode|znodes} cannot be written: {paths}.',
@@ -157,7 +157,7 @@ export const hazardAdvice = defineMessages('hazardAdvice', {
     'If that version is too low, --keep-counters raises it. Otherwise it cannot be repaired, and only --accept-table-version overwrites it.',
   deletesMost: 'Check the source and the path with --dry-run. To delete them, add --yes.',
   largeValues: 'Use --save-large to save them, or --no-archive to delete without an undo.',
-  hiddenAcl: 'Add credentials with ADMIN permission, or use --no-archive.',
+  hiddenAcl: 'Add credentials with ADMIN permission, or use --accept-acl to accept that.',
   inUseSkipped: 'Let the replica catch up or drop it, or use --include-in-use.',
   applicationData: 'Run "zooscope lens" to inspect the application.',
   keptByNumber: 'To delete more, narrow --where and omit --keep-newest.',

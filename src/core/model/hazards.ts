@@ -11,7 +11,7 @@ export type HazardJob = 'import' | 'copy' | 'move' | 'delete';
 
 /** The options that only accept hazards. The commands and the console declare each one for the listed jobs. */
 export const HAZARD_OPTIONS = {
-  '--accept-acl': ['import', 'copy', 'move'],
+  '--accept-acl': ['import', 'copy', 'move', 'delete'],
   '--keep-going': ['import', 'copy'],
   '--accept-table-version': ['import', 'copy', 'move'],
   '--no-check-syntax': ['import'],
@@ -96,7 +96,7 @@ const RULES = {
   deletesMost: { effect: 'stops', option: '--yes', passesDryRun: true },
   deletesMostFiles: { effect: 'asks', option: '--yes' },
   largeValues: { effect: 'stops', option: '--save-large', code: 'LargeValues', passesDryRun: true },
-  hiddenAcl: { effect: 'skips', code: 'AclNotAccepted' },
+  hiddenAcl: { effect: 'skips', ...ACCEPT_ACL, limitsUndo: true },
   counterReset: INFORMS,
   inUse: INFORMS,
   inUseSkipped: INFORMS,
@@ -112,6 +112,10 @@ const RULES = {
 } as const satisfies Record<string, HazardRule>;
 
 export type HazardKind = keyof typeof RULES;
+/** The kinds that can refuse a script. */
+export type RefusingHazardKind = {
+  [Kind in HazardKind]: (typeof RULES)[Kind]['effect'] extends 'stops' | 'skips' ? Kind : never;
+}[HazardKind];
 export const HAZARDS: Readonly<Record<HazardKind, HazardRule>> = RULES;
 export const HAZARD_KINDS = Object.keys(RULES) as [HazardKind, ...HazardKind[]];
 

@@ -412,8 +412,5 @@ export interface JobHandle {
 /** Creates a job. If `deps.log` belongs to an interrupted job, the new job resumes it. */
 export type JobFactory = (spec: JobSpec, options: JobOptions, deps: TransferJobDeps) => JobHandle;
 
-/**
- * The user accepts all hazards, or avoids the one that has an alternative: the job skips stray files, and a deletion of
- * large values ends, so that it can run without an undo.
- */
+/** The user accepts all hazards, or avoids the stray files. The job then skips those, and plans again. */
 export type HazardAnswer = 'accept' | 'avoid';

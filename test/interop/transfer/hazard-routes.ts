@@ -8,6 +8,7 @@ import { PROFILE_DEFAULTS, type ProfileDraft } from '#app/connections/contract/c
 import type { TransferJob } from '#app/jobs/contract/jobs.ts';
 import { openTestConsole } from '../console/support.ts';
 import { pollUntilValueAvailable, type InteropTestApp } from '../services/app.ts';
+import type { HazardJob } from './hazard-cases.ts';
 import { run, runAtTerminal, world } from './script-support.ts';
 
 /**
@@ -65,14 +66,19 @@ const waitForJob = ({ app }: RouteSetup, { jobId }: TransferJob): Promise<Transf
   );
 
 /** Applies the rows that a review selects by itself. Only the preview counts as a warning. */
-async function review(setup: RouteSetup, job: 'move' | 'copy'): Promise<RouteResult> {
+export async function review(
+  setup: RouteSetup,
+  job: 'move' | 'copy',
+  { folder, inheritsAcl }: HazardJob = {},
+): Promise<RouteResult> {
   const { app, connectionId, from, to } = setup;
   const common = { from: { kind: 'live', connectionId, path: from }, connectionId, path: to } as const;
-  const options = { ...common, policy: 'overwrite', acl: true, ephemerals: false, reviewed: true } as const;
+  const options = { ...common, policy: 'overwrite', acl: !inheritsAcl, ephemerals: false, reviewed: true } as const;
+  const source = folder === undefined ? common.from : ({ kind: 'file', file: folder, below: '' } as const);
   const work =
     job === 'move'
       ? ({ kind: 'move', ...options } as const)
-      : ({ kind: 'write', ...options, removeExtra: true, only: null } as const);
+      : ({ kind: 'write', ...options, from: source, removeExtra: true, only: null } as const);
   const preview = await waitForJob(setup, await app.call('jobs.read', { work, dryRun: true }));
   if (preview.state !== 'done') return ending(false, ...listCodes(preview));
   const { items: rows } = await app.call('jobs.items', { jobId: preview.jobId, actions: null, from: 0, count: 100 });

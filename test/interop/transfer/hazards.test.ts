@@ -1,18 +1,20 @@
 /**
- * Runs each job by each route into each hazard of MECHANISMS.md, on Apache's server. All routes must have the same
- * outcome, unless the row's `differs` gives the reason.
+ * Runs jobs by each route into hazards, on Apache's server: into each kind of the table that can refuse a script, and
+ * into the situations of MECHANISMS.md. All routes must have the same outcome, unless the row gives the reason.
  */
 
 import { describe, expect, test } from 'vitest';
 import type { ProfileDraft } from '#app/connections/contract/connections.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
+import { HAZARDS, listHazardOptions, type RefusingHazardKind } from '#core/model/hazards.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { OPEN_ACL_TEXT, parseAclList } from '../../sim/undo/choices.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
-import { startInteropApp } from '../services/app.ts';
+import { startInteropApp, type InteropTestApp } from '../services/app.ts';
 import { createWithCounter } from './cleanup-suite.ts';
-import { ROUTES, type JobName, type RouteName, type RouteResult } from './hazard-routes.ts';
-import { create, FOREIGN, PRIVATE, read, set, useScriptServer, world } from './script-support.ts';
+import { HAZARD_CASES, toCommand, toConsoleLine } from './hazard-cases.ts';
+import { review, ROUTES, type JobName, type RouteName, type RouteResult } from './hazard-routes.ts';
+import { create, FOREIGN, PRIVATE, read, run, set, useScriptServer, world } from './script-support.ts';
 
 interface Outcome {
   readonly ends: RouteResult['ends'];
@@ -62,7 +64,7 @@ const production = { profile: { environment: 'production', readOnly: false }, de
 const readOnly = { profile: { environment: 'production', readOnly: true }, ends: 'incomplete' } as const;
 const UNASKED = 'The command loses nothing and can be undone, and released scripts also run it at terminals.';
 const ALL_OR_NOTHING =
-  'The console writes nothing if its preview is incomplete, because a script cannot review the rest.';
+  'The console deletes nothing if it cannot delete all, because it has no --resume to finish a half-deleted tree.';
 const UNTOUCHED = { tree: 'a a/x=old a/y! a/y/z=key!' };
 const REVIEWED = 'The review shows the difference, and the user applies it.';
 const UNSELECTED = 'The review does not select the row, and applies the others.';
@@ -70,7 +72,7 @@ const MIXED = 'The review leaves an open child of a private znode for the user t
 const TAKEN = 'A rename refuses a name that is taken.';
 
 // prettier-ignore
-const HAZARDS: Record<string, { readonly warning?: RegExp; readonly rows: readonly Row[] }> = {
+const SITUATIONS: Record<string, { readonly warning?: RegExp; readonly rows: readonly Row[] }> = {
   'no hazard': { rows: [
     { job: 'set', title: 'asks nothing', arrange: leaf, declines: true, ends: 'done', tree: 'a=new' },
   ] },
@@ -141,8 +143,7 @@ const HAZARDS: Record<string, { readonly warning?: RegExp; readonly rows: readon
       differs: { console: [UNTOUCHED, ALL_OR_NOTHING] } },
     { job: 'move', title: 'moves the rest', arrange: withUnreadableChild, ends: 'incomplete', tree: 'a#2 a/y! a/y/z=key! b b/x=old', warns: true,
       differs: { console: [UNTOUCHED, ALL_OR_NOTHING], rename: [UNTOUCHED, 'A rename never leaves both names.'] } },
-    { job: 'copy', title: 'copies the rest', arrange: withUnreadableChild, ends: 'incomplete', tree: 'a a/x=old a/y! a/y/z=key! b b/x=old', warns: true,
-      differs: { console: [UNTOUCHED, ALL_OR_NOTHING] } },
+    { job: 'copy', title: 'copies the rest', arrange: withUnreadableChild, ends: 'incomplete', tree: 'a a/x=old a/y! a/y/z=key! b b/x=old', warns: true },
   ] },
   'a special znode': { warning: /ephemeral/, rows: [
     { job: 'delete', title: 'names an ephemeral znode', arrange: withEphemeralChild, ends: 'done', tree: '', warns: true,
@@ -183,13 +184,17 @@ async function describeTree(): Promise<string> {
   return (await Promise.all(znodes)).join(' ');
 }
 
+function openConnection(app: InteropTestApp, profile: Partial<ProfileDraft> = {}): Promise<string> {
+  const auth = [{ id: null, scheme: 'digest', user: 'deploy', secret: 'hunter2' }];
+  return app.open(world.address, { name: world.root, auth, sessionTimeoutMs: 30_000, ...profile });
+}
+
 async function runCell(row: Row, name: RouteName): Promise<RouteResult> {
   const { job, profile = {}, undo, declines = false } = row;
   await row.arrange();
   // A saved production connection would make every later connection to its server count as production.
   await using app = startInteropApp();
-  const auth = [{ id: null, scheme: 'digest', user: 'deploy', secret: 'hunter2' }];
-  const connectionId = await app.open(world.address, { name: world.root, auth, sessionTimeoutMs: 30_000, ...profile });
+  const connectionId = await openConnection(app, profile);
   const route = ROUTES[name].create({ app, connectionId, profile, from: row.from ?? path('a'), to: path('b') });
   if (undo === undefined) return await route.run(job, !declines);
   expect(await route.run(job, true)).toMatchObject({ ends: 'done' });
@@ -200,7 +205,46 @@ async function runCell(row: Row, name: RouteName): Promise<RouteResult> {
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a job by every route', () => {
   useScriptServer();
 
-  describe.each(Object.entries(HAZARDS))('with %s', (_hazard, { warning, rows }) => {
+  describe.each(Object.keys(HAZARD_CASES) as RefusingHazardKind[])('with the hazard %s', (kind) => {
+    const { arrange, path: written, code = 0, window } = HAZARD_CASES[kind];
+    const { option = '', passesDryRun } = HAZARDS[kind];
+
+    test.each([
+      ['a command', toCommand],
+      ['the console', toConsoleLine],
+    ])('%s writes nothing in a script until its own option is given', async (_route, toArguments) => {
+      const job = await arrange();
+      const before = await read();
+      const verb = job.folder === undefined ? 'copy' : 'import';
+      // With --keep-going, a job would skip the znode instead.
+      const others = listHazardOptions(job.deletes ? 'delete' : verb).filter(
+        (each) => each !== option && (each !== '--keep-going' || HAZARDS[kind].effect === 'stops'),
+      );
+      const named = expect.stringContaining(option) as string;
+
+      const preview = await run(toArguments(job, ['--dry-run']));
+      expect([preview.code, preview.out + preview.err]).toEqual([passesDryRun ? 0 : 1, named]);
+
+      const refused = await run(toArguments(job, others));
+      expect([refused.code, refused.err, await read()]).toEqual([2, named, before]);
+
+      const accepted = await run(toArguments(job, [option]));
+      expect(accepted.code, accepted.err).toBe(code);
+      expect((await read()).get(written)).not.toEqual(before.get(written));
+    });
+
+    if (window !== undefined) return;
+    test('a review does not select the write', async () => {
+      const job = await arrange();
+      const before = await read();
+      await using app = startInteropApp();
+      const connectionId = await openConnection(app);
+      await review({ app, connectionId, profile: {}, from: path('a'), to: path('b') }, 'copy', job);
+      expect((await read()).get(written)).toEqual(before.get(written));
+    });
+  });
+
+  describe.each(Object.entries(SITUATIONS))('with %s', (_hazard, { warning, rows }) => {
     const cells = rows.flatMap((row) =>
       (Object.keys(ROUTES) as RouteName[])
         .filter((name) => (ROUTES[name].jobs?.includes(row.job) ?? true) && row.differs?.[name]?.[0] !== null)

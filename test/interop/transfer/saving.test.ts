@@ -39,6 +39,7 @@ const createChildren = (values: Record<string, string>, acl?: string) =>
 const countChildren = async (path: string) => (await world.superuser.exists(world.root + path)).stat?.numChildren ?? 0;
 const LARGE = numbered(5, 'x'.repeat(900_000));
 const HIDDEN = `${FOREIGN},world:anyone:cdrw`;
+const getOption = (acl: string): string => (acl === HIDDEN ? '--accept-acl' : '--no-archive');
 const deleteAll = (flags = '') => ['sh', world.address, '-c', `deleteall ${flags} ${world.root}/a`];
 const listChanges = async () => (await runJson(['undo'])).lines as unknown as { id: string }[];
 
@@ -69,7 +70,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a command that saves what it d
     expect((await run([...command, '--dry-run'])).code).toBe(1);
 
     const { code, err, undo } = await run(command);
-    expect([code, err, await countChildren('/a')]).toEqual([1, expect.stringContaining('--no-archive'), 1]);
+    expect([code, err, await countChildren('/a')]).toEqual([1, expect.stringContaining(getOption(acl)), 1]);
     expect([(await run(undo)).code, await read()]).toEqual([0, before]);
 
     expect([(await run([...command, '--no-archive'])).code, await countChildren('/a')]).toEqual([0, 0]);
@@ -80,9 +81,31 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a command that saves what it d
     await create({ 'a/n2': 'old' }, acl);
 
     const { code, err } = await run([...deleteAll(), '--yes']);
-    expect([code, err, await countChildren('/a')]).toEqual([1, expect.stringContaining('--no-archive'), 2]);
+    expect([code, err, await countChildren('/a')]).toEqual([
+      acl === HIDDEN ? 2 : 1,
+      expect.stringContaining(getOption(acl)),
+      2,
+    ]);
 
     expect([(await run([...deleteAll('--no-archive'), '--yes'])).code, await readValues()]).toEqual([0, {}]);
+  });
+
+  test.each([
+    ['recursive', () => COMMANDS.recursive()],
+    ['where', () => COMMANDS.where()],
+    ['of one znode', () => ['delete', world.address, `${world.root}/a/n2`]],
+    ['deleteall', () => ['sh', world.address, '-c', `deleteall --yes --accept-acl ${world.root}/a`]],
+  ])('%s with --accept-acl saves the value of a znode with a hidden ACL', async (name, getCommand) => {
+    await createChildren({ n1: 'old' });
+    await create({ 'a/n2': 'saved' }, HIDDEN);
+
+    const { code, err } = await run([...getCommand(), ...(name === 'deleteall' ? [] : ['--accept-acl'])]);
+    expect([code, err, (await read()).has('a/n2')]).toEqual([0, expect.stringContaining('loses the ACL'), false]);
+
+    const undo = ['undo', (await listChanges())[0]?.id ?? ''];
+    expect([(await run(undo)).code, (await read()).has('a/n2')]).toEqual([1, false]);
+    await run([...undo, '--accept-acl']);
+    expect(await readValues()).toMatchObject({ 'a/n1': 'old', 'a/n2': 'saved' });
   });
 
   test('a job whose interrupted run has left a gap in the archive resumes, and stays partial', async () => {

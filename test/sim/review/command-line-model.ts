@@ -128,8 +128,13 @@ async function runScenario(world: CommandLineWorld, seed: number): Promise<strin
   ];
   const isExtra = (path: string): boolean =>
     command.includes('--remove-extra') && (excluded === null || !isInRelativeSubtree(path, excluded));
+  const verdict = await runCommand(home, [...command, '--dry-run']);
+  if (verdict.err.includes('a script would be refused'))
+    expect(await runCommand(home, command), 'a job with a hazard').toMatchObject({ code: 2, writes: 0 });
+
+  command.push('--keep-going');
   let preview = await runCommand(home, [...command, '--dry-run']);
-  if (preview.err.includes('would give more clients access')) {
+  if (preview.err.includes('a script would be refused')) {
     expect(await runCommand(home, command), 'a job that widens access').toMatchObject({ code: 2, writes: 0 });
     // The option also accepts the substitute of a hidden ACL, which may add a reader.
     if (acls === ACLS) return ['AclNotAccepted'];
@@ -140,7 +145,9 @@ async function runScenario(world: CommandLineWorld, seed: number): Promise<strin
   const planned = parseItems(preview.out);
   const seen = planned.flatMap(({ action, reason }) => [action, `${reason}`]);
   if (command.includes('--accept-acl')) seen.push('AclNotAccepted');
-  let result = await runCommand(home, [...command, '--rate', '200'], { interruptAt: choices.pick([0, 0, 1, 2, 4]) });
+  const interruptAt = choices.pick([0, 0, 1, 2, 4]);
+  // Without a rate limit, the job is one transaction if it fits.
+  let result = await runCommand(home, [...command, ...(interruptAt > 0 ? ['--rate', '200'] : [])], { interruptAt });
   if (result.code === 130) {
     const flag = choices.pick(['--resume', '--restart']);
     checkReaders(before, await readTree(superuser, target), stated, isExtra);

@@ -6,6 +6,7 @@ import { createErrorReporter } from '#app/shared/cli/report-error.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import type { JobSpec } from '#core/transfer/api.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
+import { IMPOSSIBLE_VERSION } from '#core/transfer/write/denial-probe.ts';
 import { runTransfer } from '#features/transfer/cli/run-transfer.ts';
 import { listArchivedJobs } from '#app/history/node/archive-records.ts';
 import { parseCliArguments } from '#test/support/command-line.ts';
@@ -17,6 +18,14 @@ export interface CommandOptions {
   readonly interruptAt?: number;
 }
 
+/** A probe has an impossible version, so it writes nothing. */
+const isProbe = (args: readonly unknown[]): boolean =>
+  args
+    .flat()
+    .some(
+      (each) => each === IMPOSSIBLE_VERSION || (each as { version?: number } | null)?.version === IMPOSSIBLE_VERSION,
+    );
+
 function observeWrites(spec: JobSpec, onWrite: () => void): JobSpec {
   if (spec.kind !== 'write') return spec;
   const { source } = spec.to;
@@ -26,7 +35,7 @@ function observeWrites(spec: JobSpec, onWrite: () => void): JobSpec {
       const send = client.bulk[name].bind(client.bulk) as (...args: unknown[]) => unknown;
       Object.assign(client.bulk, {
         [name]: (...args: unknown[]) => {
-          queueMicrotask(onWrite);
+          if (!isProbe(args)) queueMicrotask(onWrite);
           return send(...args);
         },
       });

@@ -14,7 +14,7 @@ import { parseSequenceNumber } from '../counters/counter-usage.ts';
 import type { NodeKind, NodeRecord } from '../record.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { isSkippedEntry } from '../source.ts';
-import { hasUnsavableAcl, HIDDEN_ACL_MESSAGE } from '../write/unsavable-znodes.ts';
+import { hasUnsavableAcl, HIDDEN_ACL_MESSAGE, isKeptForHiddenAcl } from '../write/unsavable-znodes.ts';
 import type { MatchSkipReason, OpenZnodeState, PlannedDeletion, SubtreeObstacle } from './checkpoint.ts';
 import type { ChildUsage, ZnodeUsageInspector } from './deletion-spec.ts';
 import type { LiveNodeRecord } from './match-filter.ts';
@@ -228,12 +228,13 @@ export class DeletionPlanner {
       return skip('inUse');
     }
 
-    if (run.options.isUndoable && hasUnsavableAcl(record)) return skip('aclHidden');
+    if (isKeptForHiddenAcl(run, record)) return skip('aclHidden');
 
     const warnings: HazardKind[] = [];
     if (isNeeded) warnings.push('inUse');
     if (record.kind === 'ephemeral' && isLockZnode(path, name)) warnings.push('heldLock');
     if (run.options.isUndoable && record.kind === 'ephemeral') warnings.push('notRestorable');
+    if (run.options.isUndoable && hasUnsavableAcl(record)) warnings.push('hiddenAcl');
     return { skipReason: null, warnings };
   }
 

@@ -1,22 +1,10 @@
 /** Spares a server whose heap is almost full, when a deletion meets large values. */
 
 import { FifoQueue } from '../../client/fifo.ts';
-import { formatByteSize } from '../../base/units.ts';
-import { UsageError } from '../../model/errors.ts';
 import { estimateListBytes } from '../../model/read-cost.ts';
-import { needsSavingChoice } from '../../model/saving.ts';
 import type { LargeValueReader, WalkSession } from '../walk/node-reader.ts';
 
 const MAX_BYTES_IN_FLIGHT = 1024 * 1024;
-
-/** @throws UsageError LargeValues if the user must decide whether to save them. */
-export function throwIfSavingNeedsChoice(largeValueBytes: number): void {
-  if (!needsSavingChoice(largeValueBytes)) return;
-  throw new UsageError(
-    'LargeValues',
-    `the deletion would read ${formatByteSize(largeValueBytes)} of large values for its undo, which can end a server whose heap is almost full`,
-  );
-}
 
 /** Proves the READ permission with a list instead of a large value, unless that list would cost the server more. */
 export const createPermissionProbe = (endpoint: WalkSession): LargeValueReader => ({

@@ -3,7 +3,7 @@
  * then reads the znodes again, mostly in batches, so that it saves and deletes their current state.
  */
 
-import { isLargeValue, sumLargeValueBytes } from '../../model/saving.ts';
+import { isLargeValue, listLargeValueHazards, sumLargeValueBytes } from '../../model/saving.ts';
 import { isEphemeralStat } from '../../model/stat.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import { openSubtreeForReading, type SubtreeReadOptions } from '../read-subtree.ts';
@@ -11,7 +11,6 @@ import type { TransferJobRun } from '../run.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { KnownZnodes } from '../walk/known-znodes.ts';
 import type { NodeMetadataResult } from '../walk/node-reader.ts';
-import { throwIfSavingNeedsChoice } from './large-value-readers.ts';
 
 /** A small subtree is read only once, which saves round trips. Of another, this much may be read in vain. */
 const MAX_KEPT = { nodes: 1_024, bytes: 1024 * 1024 };
@@ -27,9 +26,9 @@ export interface SubtreeSurvey {
 
 /** Whether a deletion with an undo reads the value of a znode. It skips every other znode. */
 export const isValueSaved = (
-  { options }: TransferJobRun,
+  { options, hazards }: TransferJobRun,
   { stat, masked }: Pick<NodeMetadataResult, 'stat' | 'masked'>,
-): boolean => (isEphemeralStat(stat) ? options.ephemerals : !masked);
+): boolean => (isEphemeralStat(stat) ? options.ephemerals : !masked || hazards.accepts('hiddenAcl'));
 
 /** Under a rate limit, the sizes would be outdated by the time of the second walk. */
 export const createKnownZnodes = ({ options }: TransferJobRun, zxid: bigint | undefined): KnownZnodes | undefined =>
@@ -43,9 +42,15 @@ export const sumSavedLargeValues = (run: TransferJobRun, batch: Batch): number =
     }),
   );
 
+/** A dry run only lists the hazard. */
+export async function confirmLargeValues({ options, hazards }: TransferJobRun, bytes: number): Promise<void> {
+  if (options.isUndoable === true) hazards.add(listLargeValueHazards(bytes));
+  if (!options.dryRun) await hazards.settle();
+}
+
 /**
  * @param after The checkpoint of a resumed job.
- * @throws UsageError LargeValues
+ * @throws HazardRefusal
  */
 export async function surveyLargeValues(
   run: TransferJobRun,
@@ -82,7 +87,7 @@ export async function surveyLargeValues(
     kept?.push(...batch);
   }
 
-  throwIfSavingNeedsChoice(seen.largeBytes);
+  await confirmLargeValues(run, seen.largeBytes);
   return { nodesTotal, batches: kept && streamBatch(kept), knownZnodes };
 }
 

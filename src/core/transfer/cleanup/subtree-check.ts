@@ -15,7 +15,7 @@ import type { ChildUsage, ZnodeUsageInspector } from './deletion-spec.ts';
 import type { LiveNodeRecord } from './match-filter.ts';
 import type { ChildRankingDeps } from './newest-children.ts';
 import { createPermissionProbe } from './large-value-readers.ts';
-import { hasUnsavableAcl } from '../write/unsavable-znodes.ts';
+import { isKeptForHiddenAcl } from '../write/unsavable-znodes.ts';
 
 /** A match of up to this size stays in memory between its check and its deletion. A larger one is read twice. */
 const MAX_HELD_NODES = 2_048;
@@ -186,7 +186,7 @@ export class SubtreeChecker {
       if (record.kind === 'ephemeral' && !run.options.ephemerals) return { reason: 'ephemeral', path };
       if (match === null ? matcher.wasWritten(record) : matcher.hasChanged(record)) return { reason: 'changed', path };
       if (await this.#deniesDelete(record)) return { reason: 'denied', path };
-      if (run.options.isUndoable && hasUnsavableAcl(record)) return { reason: 'aclHidden', path };
+      if (isKeptForHiddenAcl(run, record)) return { reason: 'aclHidden', path };
       if (path === match?.path) return null;
       if (match !== null && (await slicer.run(matcher.isExcluded(path)))) return { reason: 'excluded', path };
       if (hasAge === undefined) hasAge = match && (await slicer.run(matcher.createAgeCheck(match)));

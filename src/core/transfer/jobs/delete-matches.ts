@@ -13,12 +13,8 @@ import type { DeletionCheckpoint, PlannedDeletion } from '../cleanup/checkpoint.
 import { MatchDeleter } from '../cleanup/match-deleter.ts';
 import { createLostArchiveError, DeletionArchive } from '../cleanup/deletion-archive.ts';
 import { DeletionPlanner, isSameZnodeVersion, type DeletionBatch } from '../cleanup/deletion-planner.ts';
-import {
-  createGatedValueReader,
-  createPermissionProbe,
-  throwIfSavingNeedsChoice,
-} from '../cleanup/large-value-readers.ts';
-import { createKnownZnodes } from '../cleanup/large-value-survey.ts';
+import { createGatedValueReader, createPermissionProbe } from '../cleanup/large-value-readers.ts';
+import { confirmLargeValues, createKnownZnodes } from '../cleanup/large-value-survey.ts';
 import {
   DeletionMatcher,
   parseDeletionFilter,
@@ -89,7 +85,7 @@ export async function runDeleteMatchesJob(
     run.begin('checking', null);
     const plan = run.createDryRun(() => undefined, true);
     await new MatchDeletion({ ...deps, run: plan }, spec, { atMs, zoneMinutes }, null).plan(checkpoint, knownZnodes);
-    throwIfSavingNeedsChoice(plan.largeValueBytes);
+    await confirmLargeValues(run, plan.largeValueBytes);
   }
 
   const output = run.options.dryRun ? null : spec.archive;
@@ -104,6 +100,7 @@ export async function runDeleteMatchesJob(
   try {
     await new MatchDeletion(deps, spec, { atMs, zoneMinutes }, archive).run(checkpoint, knownZnodes);
     await archive?.finish();
+    if (dryRun) await confirmLargeValues(run, run.largeValueBytes);
   } finally {
     await archive?.close();
   }

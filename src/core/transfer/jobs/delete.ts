@@ -9,7 +9,12 @@ import { isEphemeralStat } from '../../model/stat.ts';
 import { findExcludedAncestors } from '../../model/path-exclusions.ts';
 import type { LiveSubtreeRef, JobSpec } from '../api.ts';
 import { createGatedValueReader, createPermissionProbe } from '../cleanup/large-value-readers.ts';
-import { isValueSaved, sumSavedLargeValues, surveyLargeValues } from '../cleanup/large-value-survey.ts';
+import {
+  confirmLargeValues,
+  isValueSaved,
+  sumSavedLargeValues,
+  surveyLargeValues,
+} from '../cleanup/large-value-survey.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import { openSubtreeForReading, type SubtreeReadOptions } from '../read-subtree.ts';
@@ -56,6 +61,7 @@ export async function runDeleteJob(
 
   const strategy = { ...createDeleteStrategy(ephemerals, isUndoable), largeValues: options.largeValues };
   await applyToSubtree(run, at, strategy, checkpoint, dryRun ? countLargeValues(run, batches) : batches, nodesTotal);
+  if (dryRun) await confirmLargeValues(run, run.largeValueBytes);
 }
 
 function selectPartsToRead(
@@ -99,9 +105,9 @@ async function checkLeaf(run: TransferJobRun, at: LiveSubtreeRef): Promise<void>
   const isEphemeral = isEphemeralStat(head.stat);
   if (isEphemeral && !run.options.ephemerals)
     throw refuse('is ephemeral, so it belongs to a live session. To delete it, add --ephemerals');
-  if (needsUndo && head.masked && !isEphemeral)
+  if (needsUndo && head.masked && !isEphemeral && !run.hazards.accepts('hiddenAcl'))
     throw refuse(
-      'has hidden digest hashes, so an undo could not restore its ACL. Add credentials with ADMIN, or use --no-archive',
+      'has hidden digest hashes, so an undo could not restore its ACL. Add credentials with ADMIN, or use --accept-acl to delete it and save only its value',
     );
   if (needsUndo && isEphemeral) run.deps.onWarnings?.([{ kind: 'notRestorable', count: 1, paths: [at.path] }]);
 }

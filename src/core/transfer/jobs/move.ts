@@ -22,7 +22,7 @@ import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { executeWritePlan } from '../write/execute-plan.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { createDeleteStrategy, skipZnode, type NodeWriteStrategy } from '../write/strategy.ts';
-import { hasUnsavableAcl, HIDDEN_ACL_MESSAGE } from '../write/unsavable-znodes.ts';
+import { HIDDEN_ACL_MESSAGE, isKeptForHiddenAcl } from '../write/unsavable-znodes.ts';
 import { ZnodePairComparator } from './compare.ts';
 import { OrphanedCopyFinder } from './orphaned-copies.ts';
 import { adaptEntriesToTargetStorage } from './write-subtree.ts';
@@ -210,7 +210,7 @@ function predictKeptSources(run: TransferJobRun, strategy: NodeWriteStrategy, sp
     ...strategy,
     choose(relativePath, a, b, isOwnChange) {
       const source = asNodeRecord(a);
-      if (source !== null && hasUnsavableAcl(source)) {
+      if (source !== null && isKeptForHiddenAcl(run, source)) {
         const path = toSourcePath(spec.mappings, relativePath);
         const outcome = { action: 'leave', reason: 'aclHidden', message: HIDDEN_ACL_MESSAGE } as const;
         run.report.add({ path, differences: [], kind: source.kind, dataLength: 0, ...outcome }, true);

@@ -250,6 +250,7 @@ export class TransferWritePlanner {
       return;
     }
     if (!this.#options.dryRun) out.images.push(...this.#imagesFor(path, act, now));
+    const isLost = isSkippedEntry(b) || (now.aclMasked && note.warnings?.includes('hiddenAcl') !== true);
     this.#stack.push({
       relative,
       act: 'remove',
@@ -259,7 +260,7 @@ export class TransferWritePlanner {
       second: false,
       blocked: false,
       unvisitedChildren: isFromArchive && this.#options.dryRun ? now.stat?.numChildren : undefined,
-      note: addReportWarnings(note, isSkippedEntry(b) || now.aclMasked ? ['notUndoable'] : []),
+      note: addReportWarnings(note, isLost ? ['notUndoable'] : []),
     });
   }
 

@@ -3,6 +3,7 @@
 import { isUnsavable } from '../../model/saving.ts';
 import type { RaiseHazardFn } from '../hazard-gate.ts';
 import type { NodeRecord } from '../record.ts';
+import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord, isSkippedEntry } from '../source.ts';
 import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
 
@@ -10,6 +11,10 @@ export const HIDDEN_ACL_MESSAGE = 'the digest hashes in the ACL are hidden, so t
 
 export const hasUnsavableAcl = ({ kind, aclMasked }: NodeRecord): boolean =>
   isUnsavable({ isEphemeral: kind === 'ephemeral', isReadable: true, aclMasked });
+
+/** Whether a job that saves its znodes would lose this one's ACL, and the user has not accepted that. */
+export const isKeptForHiddenAcl = ({ options, hazards }: TransferJobRun, record: NodeRecord): boolean =>
+  options.isUndoable === true && hasUnsavableAcl(record) && !hazards.accepts('hiddenAcl');
 
 export function keepUnsavableZnodes(strategy: NodeWriteStrategy, raise: RaiseHazardFn): NodeWriteStrategy {
   return {
@@ -24,9 +29,11 @@ export function keepUnsavableZnodes(strategy: NodeWriteStrategy, raise: RaiseHaz
       const revertsCreate = asNodeRecord(a)?.write?.action === 'create';
       // A preview without credentials stands for a job that has them, and that may see the hashes.
       const isForOtherLogin = choice.decision.warnings?.includes('needsAuth') === true;
-      return hasUnsavableAcl(b) && !revertsCreate && !isForOtherLogin && !raise('hiddenAcl', path)
-        ? skipZnode('aclHidden', HIDDEN_ACL_MESSAGE, false)
-        : choice;
+      if (!hasUnsavableAcl(b) || revertsCreate || isForOtherLogin) return choice;
+      if (!raise('hiddenAcl', path)) return skipZnode('aclHidden', HIDDEN_ACL_MESSAGE, false);
+
+      const warnings = [...(choice.decision.warnings ?? []), 'hiddenAcl' as const];
+      return { ...choice, decision: { ...choice.decision, warnings } };
     },
   };
 }

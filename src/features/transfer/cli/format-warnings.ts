@@ -82,7 +82,8 @@ export function listSkippedAclHints(
 ): string[] {
   const mayDeleteUnread = task.verb === 'delete' && task.where === undefined && !settings.noArchive;
   const hints = {
-    aclHidden: 'whose hidden ACL cannot be saved for an undo. Add credentials with ADMIN, or use --no-archive',
+    aclHidden:
+      'whose hidden ACL cannot be saved for an undo. Add credentials with ADMIN, or use --accept-acl to save only the value',
     ...(mayDeleteUnread && {
       unreadable: 'that cannot be read. Add credentials, or use --no-archive to delete those without children',
     }),

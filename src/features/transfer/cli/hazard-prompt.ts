@@ -6,6 +6,7 @@ import type { HazardFinding } from '#core/model/hazards.ts';
 import type { HazardAnswer } from '#core/transfer/api.ts';
 import { formatHazardList } from './hazard-list.ts';
 import type { TransferCommand } from './parsed-command.ts';
+import { askToSaveLargeValues } from './saving-choice.ts';
 
 /** Returns undefined if nobody can answer. The prompt throws UsageError NotConfirmed if the user declines. */
 export function createHazardPrompt(
@@ -24,6 +25,8 @@ export function createHazardPrompt(
 
   return async (findings) => {
     terminal.print(formatHazardList(`the ${task.verb} needs your decision`, findings));
+
+    if (findings.some(({ kind }) => kind === 'largeValues')) return askToSaveLargeValues(terminal).then(() => 'accept');
 
     const hasStrayFiles = findings.some(({ kind }) => kind === 'strayFile');
     if (hasStrayFiles) {

@@ -13,7 +13,6 @@ import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { STANDARD_STREAM_ARGUMENT } from '#platform/transfer/standard-streams.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobSpec, TransferJobDeps } from '#core/transfer/api.ts';
-import { throwIfSavingNeedsChoice } from '#core/transfer/cleanup/large-value-readers.ts';
 import { parseDeletionFilter } from '#core/transfer/cleanup/match-filter.ts';
 import { createHistoryLocks } from '#app/history/node/history-folders.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
@@ -36,7 +35,7 @@ import { createJsonTransferReport } from './json-report.ts';
 import { listGitWarnings } from './local-files.ts';
 import { openMoveStartFile } from './move-start.ts';
 import { createTransferProgressLine } from './progress.ts';
-import { chooseSaving, isSavingUndecided, listLargeValueWarnings, withSavedLargeValues } from './saving-choice.ts';
+import { SavingDeclinedError, withoutArchive, withSavedLargeValues } from './saving-choice.ts';
 import { createTextTransferReport, type TransferReport } from './text-report.ts';
 import { openTransferSourceAndTarget, type TransferSourceAndTarget } from './transfer-sides.ts';
 import { createJobIdleTimer } from './idle-timer.ts';
@@ -128,6 +127,8 @@ function reportRefusal(error: UsageError, { command, reportError, stdout, stderr
   if (!(error instanceof HazardRefusal)) return reportError(error, end);
 
   stderr(formatHazardList(`the ${command.task.verb} was refused`, error.findings));
+  if (error.code === 'LargeValues' && command.settings.resume === 'resume')
+    stderr('zooscope: a resumed job continues its archive. To do without it, use --restart --no-archive\n');
   if (command.settings.json) stdout(formatJsonError(error, { ...end, hazards: error.findings.map(toHazardJson) }));
 }
 
@@ -142,8 +143,8 @@ async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions)
   try {
     return await runInFolder(sides, options);
   } catch (error) {
-    if (!isRefusal(error) || error.code !== 'LargeValues') throw error;
-    const command = await chooseSaving(options.command, options.terminal, error);
+    if (!(error instanceof SavingDeclinedError)) throw error;
+    const command = withoutArchive(options.command);
     return runInFolder({ ...sides, command }, { ...options, command });
   }
 }
@@ -217,7 +218,7 @@ const importsMissingFile = (task: TransferOperationAndOperands): boolean =>
 function printWarningsAndFailure(
   jobResult: JobResult,
   warnings: JobWarningPrinter,
-  { command, stderr }: TransferCliRunOptions,
+  { command, stderr, listsItems = true }: RunOptions,
   hasArchive: boolean,
 ): void {
   const { task, settings } = command;
@@ -227,7 +228,6 @@ function printWarningsAndFailure(
     warnings.printMoveCaveats(jobResult.counters);
   if (!settings.quiet)
     for (const text of [
-      ...listLargeValueWarnings(command, jobResult),
       ...listFilterWarnings(command, jobResult),
       ...(task.verb === 'move' ? [] : listCounterWarnings(command, jobResult.counters)),
       ...listGitWarnings(jobResult.localFiles),
@@ -236,7 +236,7 @@ function printWarningsAndFailure(
   if (!settings.quiet) for (const text of listCautions(command, jobResult, hasArchive)) stderr(`zooscope: ${text}\n`);
   for (const text of listSkippedAclHints(command, jobResult)) stderr(`zooscope: ${text}\n`);
   for (const text of describeUnprovedResult(task, jobResult)) stderr(`zooscope: ${text}\n`);
-  if (hazards.length > 0)
+  if (hazards.length > 0 && listsItems)
     stderr(formatHazardList(settings.dryRun ? 'a script would be refused' : `the ${task.verb} was refused`, hazards));
   if (failure !== null && state === 'stopped' && !(failure instanceof HazardRefusal))
     stderr(`zooscope: ${toSingleLine(failure.message)}${formatConflictAdvice(command, jobResult, hasArchive)}\n`);
@@ -285,7 +285,7 @@ async function runJob(
   const preview = await executeJob(sides, { ...options, command: toDryRun(command), listsItems: false }, jobSpec, null);
   const { result } = preview;
   if (result?.state !== 'done' || result.zxidBefore === null || result.progress.counts.remove === 0) return preview;
-  if (command.hasAutomaticArchive && isSavingUndecided(command)) throwIfSavingNeedsChoice(result.largeValueBytes ?? 0);
+  if (result.hazards !== undefined) await createHazardPrompt(command, terminal, false)?.(result.hazards);
   await confirmFilteredDeletion(terminal, task.at, result.progress.counts.remove);
 
   // The job deletes only what the preview has seen, so it need not look for large values again.

@@ -59,8 +59,6 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   createRecovered:
     "The server's reply was lost, but {path} was created with the requested data and ACL. The request was not repeated.",
   sequentialUnknown: 'Repeating this command may create a duplicate. Check the children of {path} first.',
-  deleteHiddenAcl:
-    'Nothing was deleted, because the ACL of {path} has hidden digest hashes, so an undo could not restore it. Add credentials with ADMIN permission, or add --no-archive.',
   deleteUnreadable: 'An unreadable znode cannot be saved. To delete without an undo, add --no-archive.',
   deleteUnsaved: 'Warning: nothing is saved, so this deletion cannot be undone.',
   deleteUnconfirmed: "The server's reply was lost, so {path} may or may not have been deleted.",
@@ -79,11 +77,7 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'The sequence {nodes|counter of {nodes} znode|counters of {nodes} znodes} may be reset. Counters cannot be read on ClickHouse Keeper, or without permission to read the znode.',
   moveLosesMode: 'Container and TTL znodes become persistent, because the server does not reveal their create mode.',
   jobWarning: 'Warning: {problem}',
-  deleteReadsLargeValues:
-    'Warning: saving for an undo reads {bytes} bytes of large values. A server whose heap is almost full may not survive that.',
   askSaving: 'Type "save" to save them, or "delete" to delete without an undo:',
-  savingUndecided:
-    'Nothing was deleted. Add --save-large to save the values, or --no-archive to delete without an undo.',
   savingConflict: '--save-large cannot be used with --no-archive.',
   deleteEphemerals: 'Warning: undo cannot restore {ephemerals} {ephemerals|ephemeral znode|ephemeral znodes}.',
   createsNotRecorded:

@@ -49,7 +49,7 @@ import {
 import { printUndoHint } from '../writing/undo-stack.ts';
 import { loadComparer, printPatch } from './diff-values.ts';
 import { createSingleNode, setValueOrCreateZnode } from './writing.ts';
-import { chooseSaving } from '../writing/saving-choice.ts';
+import { decideSaving } from '../writing/saving-choice.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 
 /**
@@ -106,7 +106,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
   );
   const { planned, truncated } = walk;
   if (truncated) throw createCommandError('tooManyToDelete', { most: MAX_ZNODES_PER_DELETION });
-  const noArchive = await chooseSaving(call, walk);
+  const noArchive = await decideSaving(call, walk);
 
   const bytes = planned.reduce((sum, { dataLength }) => sum + dataLength, 0);
   const ephemerals = planned.filter(({ ephemeral }) => ephemeral).length;
@@ -341,7 +341,7 @@ const COPY_FLAGS = `${formatHazardFlags('import')} [--inherit-acl] ${COUNTER_FLA
 
 export const subtreeCommands: ConsoleCommandGroup = {
   deleteall: {
-    usage: '[-b batch] [--name glob] [--save-large] [--no-archive] path...',
+    usage: `[-b batch] [--name glob] ${formatHazardFlags('delete')} [--save-large] [--no-archive] path...`,
     aliases: ['rmr'],
     needs: 'write',
     run: deleteAll,

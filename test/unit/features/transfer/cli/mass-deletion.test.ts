@@ -223,7 +223,7 @@ test('without ADMIN, a mirror keeps the znodes whose ACL it cannot save, unless 
   for (const path of ['/t/a', '/t/b']) ensemble.put(path, path, acl);
   const command = mirrorFolder('config');
   const skipped = { code: 1, err: expect.stringContaining('skipped 2 znodes whose hidden ACL') };
-  expect(await run(command)).toMatchObject({ code: 2, err: expect.stringContaining('ACLs of 2 deleted znodes') });
+  expect(await run(command)).toMatchObject({ code: 2, err: expect.stringContaining('loses the ACLs of 2 znodes') });
   expect(await run([...command, '--keep-going', '--dry-run'])).toMatchObject(skipped);
   expect(await run([...command, '--keep-going'])).toMatchObject(skipped);
   expect(ensemble.dump('/t').has('a')).toBe(true);

@@ -46,7 +46,7 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
       '撤销当前控制台的上一次写操作，或指定 ID 的操作。\n  --list [路径]     列出操作及 ID\n  --overwrite       同时覆盖该操作之后发生的变更\n  --partial         尽可能撤销事务中的其余部分\n  --accept-acl      即使节点现在可被更多用户读取，也恢复私有值\n  --confirm-target  即使该操作是在其他服务器上执行的，也在此处撤销\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.deleteall':
       '预览后递归删除子树。\n  --name  仅删除名称匹配的子节点，例如 deleteall --name test-* /app\n  --save-large  同时保存大值，但读取它们可能使堆内存几乎耗尽的服务器崩溃\n  --no-archive  不保存撤销所需的数据，并同时删除无法保存的节点\n  -b      无实际作用，仅为兼容 zkCli',
-    'option.--accept-acl': '即使 ACL 会放宽目标的访问权限、暴露私有值，或是会使用户失去权限的替代 ACL，也照常写入',
+    'option.--accept-acl': '即使会放宽访问权限、暴露私有值、写入替代 ACL，或删除节点并丢失其隐藏的 ACL，也照常执行',
     'option.--keep-going': '部分节点无法写入时，仍写入其余节点，而不是全部不写',
     'option.--accept-table-version': '即使 ClickHouse 表的两个版本号会不一致，也照常覆盖',
     'option.--no-check-syntax': '即使文件夹中的文件会使有效的值出现语法错误或重复的键，也照常写入',

@@ -53,8 +53,6 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
       '将创建 {path}。当前会话无法读取 {parent} 的完整 ACL，因此新建的父节点将使用 {acl}，其他用户可能无法访问。',
     createRecovered: '未收到服务器响应，但 {path} 已按请求的数据和 ACL 创建，因此没有重试。',
     sequentialUnknown: '再次执行此命令可能会重复创建节点。请先检查 {path} 的子节点。',
-    deleteHiddenAcl:
-      '未删除任何节点：{path} 的 ACL 中的 digest 哈希值被隐藏，撤销时无法恢复。请添加具有 ADMIN 权限的凭据，或加上 --no-archive。',
     deleteUnreadable: '无法读取的节点不能保存。如需直接删除且不可撤销，请加上 --no-archive。',
     deleteUnsaved: '警告：不会保存任何数据，此次删除无法撤销。',
     deleteUnconfirmed: '未收到服务器响应，无法确定 {path} 是否已删除。',
@@ -72,9 +70,7 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
       '{nodes} 个节点的顺序计数器可能被重置。在 ClickHouse Keeper 上，或没有节点的读取权限时，无法读取计数器。',
     moveLosesMode: '服务器不提供节点类型，因此容器节点和 TTL 节点会变为持久节点。',
     jobWarning: '警告：{problem}',
-    deleteReadsLargeValues: '警告：为了能够撤销，需要读取 {bytes} 字节的大值。堆内存几乎耗尽的服务器可能因此崩溃。',
     askSaving: '输入 "save" 保存这些值，或输入 "delete" 直接删除且不可撤销：',
-    savingUndecided: '未删除任何节点。请加上 --save-large 保存这些值，或加上 --no-archive 直接删除且不可撤销。',
     savingConflict: '--save-large 不能与 --no-archive 同时使用。',
     deleteEphemerals: '警告：撤销时无法恢复 {ephemerals} 个临时节点。',
     createsNotRecorded: '脚本中只有前 {count} 次创建操作会被记录，其余创建操作在脚本结束后无法撤销。',

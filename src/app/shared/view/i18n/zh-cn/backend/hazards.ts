@@ -56,7 +56,8 @@ export const hazard: BackendTranslations<typeof hazardMessages> = {
     deletesMost: '任务将删除目标中 {total} 个节点里的 {n} 个：{paths}。',
     deletesMostFiles: '导出将删除文件夹中 {total} 个文件里的 {n} 个：{paths}。',
     largeValues: '为撤销而保存时需要读取 {size} 的大值，堆内存将满的服务器可能因此退出。',
-    hiddenAcl: '没有 ADMIN 权限时 digest 哈希会被隐藏，因此撤销时无法恢复 {n} 个被删除节点的 ACL：{paths}。',
+    hiddenAcl:
+      '没有 ADMIN 权限时 digest 哈希会被隐藏，因此删除后 {n} 个节点的 ACL 将丢失：{paths}。撤销只能恢复其值，并使用替代 ACL。',
     brokenSyntax: '{n} 个原本有效的值将出现语法错误或重复的键：{paths}。',
     invalidSyntax: '{n} 个新值含有语法错误或重复的键：{paths}。',
     writeFails: '{n} 个节点无法写入：{paths}。',
@@ -136,7 +137,7 @@ export const hazardNextStep: BackendTranslations<typeof hazardAdvice> = {
       '如果该版本号过低，可使用 --keep-counters 提高。否则无法修复，只有 --accept-table-version 才会覆盖。',
     deletesMost: '请使用 --dry-run 检查来源和路径。如需删除，请加上 --yes。',
     largeValues: '请使用 --save-large 保存这些值，或使用 --no-archive 直接删除且不可撤销。',
-    hiddenAcl: '请添加具有 ADMIN 权限的凭据，或使用 --no-archive。',
+    hiddenAcl: '请添加具有 ADMIN 权限的凭据，或使用 --accept-acl 接受这一结果。',
     inUseSkipped: '请等待副本追上或删除该副本，或使用 --include-in-use。',
     applicationData: '运行“zooscope lens”可检查该应用。',
     keptByNumber: '如需删除更多节点，请缩小 --where 的范围并去掉 --keep-newest。',

@@ -1,0 +1,244 @@
+/** Tests on Apache's server that a change is judged whole, and that a small one is one transaction. */
+
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { connect } from '#hosts/library/client.ts';
+import { createFolder } from '../../sim/review/command-line.ts';
+import { parseAclList } from '../../sim/undo/choices.ts';
+import { startApacheStandalone } from '../../support/apache.ts';
+import { describeWithPrerequisites } from '../../support/requirements.ts';
+import {
+  at,
+  create,
+  FOREIGN,
+  importFiles,
+  MIRROR,
+  numbered,
+  OVERWRITE,
+  PRIVATE,
+  read,
+  readValues,
+  run,
+  runAtTerminal,
+  runJson,
+  useScriptServer,
+  world,
+} from './script-support.ts';
+
+const HIDDEN = `${FOREIGN},world:anyone:r`;
+const YAML = 'timeout-ms: 500\nretries: 3\n';
+
+const path = (relative: string): string => `${world.root}/${relative}`;
+const readStat = async (relative: string) => (await world.superuser.getData(path(relative))).stat;
+const getEnd = ({ lines }: Awaited<ReturnType<typeof runJson>>) =>
+  lines.at(-1) as unknown as { hazards?: { kind: string; option: string }[]; atomic?: boolean };
+
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a change', () => {
+  useScriptServer();
+
+  describe('of a deployment from git without ADMIN', () => {
+    async function arrange(): Promise<string[]> {
+      await create({ 'application.yml': YAML });
+      await create({ old1: 'one', old2: 'two' }, HIDDEN);
+      const files = { '.gitignore': '.env\n', '.env': 'TOKEN=1', 'application.yml': 'timeout-ms: 900\nretries: 3\n' };
+      const folder = createFolder(world.home, files);
+      mkdirSync(join(folder, '.git'));
+      return ['import', folder, ...at(), ...MIRROR];
+    }
+
+    test('takes one refused run that writes nothing, and one that succeeds and can be undone', async () => {
+      const command = await arrange();
+      const before = await read();
+      const refused = await runJson(command);
+      expect([refused.code, await read()]).toEqual([2, before]);
+      expect(getEnd(refused).hazards?.map(({ kind }) => kind)).toEqual(['strayFile', 'hiddenAcl', 'deletesMost']);
+      expect(refused.err).toMatch(/\.env.*--skip-ignored.*\n.*2 znodes.*old1.*--accept-acl.*\n.*2 of the 3.*--yes/);
+
+      const { code, err, undo } = await run([...command, '--skip-ignored', '--accept-acl', '--yes']);
+      expect([code, err]).toEqual([0, expect.stringContaining('loses the ACLs of 2 znodes')]);
+      expect(Object.keys(await readValues())).toEqual(['application.yml']);
+
+      expect([(await run(undo)).code, await readValues()]).toEqual([1, { 'application.yml': YAML }]);
+      await run([...undo, '--accept-acl']);
+      expect(await readValues()).toEqual({ 'application.yml': YAML, old1: 'one', old2: 'two' });
+    });
+
+    test('is the same list in a dry run, and before the first question at a terminal', async () => {
+      const command = await arrange();
+      const listReasons = (text: string) => text.match(/ {2}- [^\r\n]*/g);
+      const reasons = listReasons((await run(command)).err);
+
+      const preview = await run([...command, '--dry-run']);
+      expect([preview.code, listReasons(preview.err)]).toEqual([1, reasons]);
+
+      const { code, out } = await runAtTerminal(command, ['n', 'y']);
+      expect(listReasons(out.slice(0, out.indexOf('[y/N]')))).toEqual(reasons);
+      expect([code, Object.keys(await readValues())]).toEqual([0, ['application.yml']]);
+    });
+  });
+
+  describe('that cannot be completed', () => {
+    test('writes nothing if a new znode has a hidden parent ACL, unless it keeps going', async () => {
+      await create({ changed: 'old' });
+      await create({ team: '' }, `${FOREIGN},world:anyone:cdrw`);
+      const command = [...importFiles({ changed: 'new', 'team/new': 'value' }), ...OVERWRITE];
+
+      const refused = await runJson(command);
+      expect(refused).toMatchObject({
+        code: 2,
+        error: 'PlanIncomplete',
+        err: expect.stringContaining('parentAclUnknown'),
+      });
+      expect(await readValues()).toEqual({ changed: 'old', team: '' });
+
+      expect((await run([...command, '--keep-going'])).code).toBe(1);
+      expect(await readValues()).toEqual({ changed: 'new', team: '' });
+    });
+
+    test('also lists the hazards of the deletions that a failing write would hold back', async () => {
+      await create({ extra1: '', extra2: '' });
+      await create({ locked: 'old' }, 'world:anyone:r');
+      const refused = await runJson([...importFiles({ locked: 'new' }), ...MIRROR]);
+      expect(getEnd(refused).hazards?.map(({ option }) => option)).toEqual(['--yes', '--keep-going']);
+    });
+
+    test('is refused for an unreadable target, but not for an unreadable source or a skip by the policy', async () => {
+      await create({ a: '', 'a/open': 'new', 'a/secret': 'new', b: '', 'b/other': '' });
+      await create({ 'b/secret': 'old' }, FOREIGN);
+      const command = ['copy', ...at('/a'), ...at('/b')];
+      expect([(await run([...command, ...OVERWRITE])).code, (await read()).has('b/open')]).toEqual([2, false]);
+      expect([(await run([...command, '--policy', 'skip'])).code, (await read()).has('b/open')]).toEqual([1, true]);
+
+      const back = await run(['copy', ...at('/b'), ...at('/a'), ...OVERWRITE]);
+      expect([back.code, (await read()).has('a/other')]).toEqual([1, true]);
+    });
+
+    test('does not stop the restore of a change archive', async () => {
+      await create({ a: 'old', b: 'old' });
+      const archive = join(world.home, 'archive.jsonl');
+      await run([...importFiles({ a: 'new', b: 'new' }), ...OVERWRITE, '--archive', archive]);
+      await world.superuser.setACL(path('a'), parseAclList('world:anyone:r'), -1);
+
+      const { code } = await run(['import', archive, ...at(), ...OVERWRITE, '--inherit-acl']);
+      expect([code, await readValues()]).toEqual([1, { a: 'new', b: 'old' }]);
+    });
+
+    test.each([
+      ['WRITE', { locked: 'new' }, OVERWRITE],
+      ['CREATE', { 'locked/zknode.data': 'old', 'locked/extra': '', 'locked/new': '' }, OVERWRITE],
+      ['DELETE', { locked: 'old' }, [...MIRROR, '--yes']],
+    ])(
+      'without %s is refused only by a server that checks ACLs, and its probe changes nothing',
+      async (_name, files, flags) => {
+        const lax = await startApacheStandalone({ config: { forceSync: 'no' }, jvm: ['-Dzookeeper.skipACL=yes'] });
+        const client = await connect(lax.connectString);
+        try {
+          await client.create(world.root, null);
+          for (const each of [client, world.superuser])
+            for (const [name, data] of Object.entries({ locked: 'old', 'locked/extra': '' }))
+              await each.create(path(name), Buffer.from(data), { acl: parseAclList('world:anyone:r') });
+          const folder = createFolder(world.home, files);
+          const before = await readStat('locked');
+
+          const strict = await runJson(['import', folder, ...at(), ...flags]);
+          expect([strict.code, strict.error, await readStat('locked')]).toEqual([2, 'PlanIncomplete', before]);
+
+          expect((await run(['import', folder, lax.connectString, world.root, ...flags])).code).toBe(0);
+          const { version, cversion } = (await client.getData(path('locked'))).stat;
+          expect(version + cversion).toBe(2);
+        } finally {
+          await client.close();
+          await lax.stopAll();
+        }
+      },
+    );
+  });
+
+  describe('that is small', () => {
+    test('is one transaction, with its deletions, and can be undone', async () => {
+      await create({ a: 'old', b: 'kept', extra: 'gone' });
+      const before = await read();
+      const result = await runJson([...importFiles({ a: 'new', b: 'kept', 'c/d': 'new' }), ...MIRROR]);
+      expect([result.code, getEnd(result).atomic]).toEqual([0, true]);
+
+      const { pzxid } = (await world.superuser.getData(world.root)).stat;
+      expect([(await readStat('a')).mzxid, (await readStat('c/d')).czxid]).toEqual([pzxid, pzxid]);
+      expect([(await run(['undo', result.archive?.undoId ?? ''])).code, await read()]).toEqual([0, before]);
+    });
+
+    test.each([
+      ['too large', () => [...importFiles(numbered(6, 'x'.repeat(100_000))), ...OVERWRITE]],
+      ['rate limit', () => [...importFiles({ a: 'new', b: 'new' }), ...OVERWRITE, '--rate', '100']],
+      ['cannot set an ACL', () => ['copy', ...at('/private'), ...at('/a'), ...OVERWRITE]],
+    ])('is written in steps where a review would be, and says so: %s', async (reason, getCommand) => {
+      await create({ a: 'old' });
+      await create({ private: 'new' }, PRIVATE);
+      const { code, out } = await run(getCommand());
+      expect([code, out]).toEqual([0, expect.stringMatching(new RegExp(`written in steps, because .*${reason}`))]);
+    });
+
+    test.each([
+      ['-N', false],
+      ['-n', true],
+    ])('below the quota %s is atomic: %s', async (flag, isAtomic) => {
+      await create({ a: '', 'a/kept': '' });
+      expect((await run(['sh', world.address, '-c', `setquota ${flag} 100 ${path('a')}`])).code).toBe(0);
+      expect(getEnd(await runJson(importFiles({ 'a/b': '', 'a/c': '' }))).atomic).toBe(isAtomic);
+      expect(getEnd(await runJson(importFiles({ b: '', c: '' }))).atomic).toBe(true);
+    });
+  });
+
+  describe('of the syntax', () => {
+    const setValue = (name: string, data: string, ...flags: string[]) =>
+      run(['set', ...at(`/${name}`), data, ...flags]);
+
+    test.each([
+      ['app.yml', YAML, 'timeout-ms: [oops\n'],
+      ['settings', YAML, `${YAML}retries: 4\n`],
+      ['settings', '{"a": 1}', '{"a": 1,}'],
+      ['settings', '<a><b/></a>', '<a><b></a>'],
+      ['settings', 'a=1\nb=2\n', 'a=1\nb=2\na=3\n'],
+    ])('stops set from breaking %s %j, also with --yes', async (name, stored, broken) => {
+      await create({ [name]: stored });
+      const { code, err } = await setValue(name, broken, '--yes');
+      expect([code, err, await readValues()]).toEqual([
+        2,
+        expect.stringContaining('--no-check-syntax'),
+        { [name]: stored },
+      ]);
+      expect([(await setValue(name, broken, '--no-check-syntax')).code, await readValues()]).toEqual([
+        0,
+        { [name]: broken },
+      ]);
+    });
+
+    test.each([
+      ['plain text over JSON', '{"a": 1}', 'disabled'],
+      ['a value that was broken already', 'a: [1\nb: 2\n', 'a: 1\nb: {2\n'],
+      ['an edited template', 'a: 1\n{{- if .x }}\nb: 2\n{{- end }}\n', 'a: 3\n{{- if .x }}\nb: 2\n{{- end }}\n'],
+      ['plain text', 'on', '{"a": '],
+    ])('lets set and an import write %s', async (_title, stored, data) => {
+      await create({ one: stored, two: stored });
+      expect((await setValue('one', data)).code).toBe(0);
+      expect((await run([...importFiles({ two: data }), ...OVERWRITE])).code).toBe(0);
+      expect(await readValues()).toEqual({ one: data, two: data });
+    });
+
+    test('only warns about a new znode, and checks neither an unchanged value, an export nor an undo', async () => {
+      const broken = 'timeout-ms: [oops\n';
+      const created = await runJson(importFiles({ 'app.yml': broken }));
+      expect(created).toMatchObject({ code: 0, warnings: ['invalidSyntax'] });
+      expect(await runJson(importFiles({ 'app.yml': broken, b: '' }))).toMatchObject({ code: 0, warnings: [] });
+
+      const file = join(world.home, 'export.jsonl');
+      await run(['export', ...at(), '-o', file]);
+      const { undo } = await setValue('app.yml', YAML);
+      expect([(await run(undo)).code, (await readValues())['app.yml']]).toEqual([0, broken]);
+
+      await setValue('app.yml', YAML);
+      const restored = await run(['import', file, ...at(), ...OVERWRITE]);
+      expect([restored.code, (await readValues())['app.yml']]).toEqual([0, broken]);
+    });
+  });
+});
