@@ -35,7 +35,7 @@ const sampledFiles = findUnitFiles(/SoakRun\(\{\s+sample:|\bisSampleRun\b/);
 /** These need only Node, but take too long for `npm test`: long simulations, and the tests of the project's scripts. */
 const extendedFiles = [
   'test/sim/**/planted*.test.ts',
-  'test/sim/{recipes,week,undo,undo-histories,undo-histories-mixed,review-model,consistent-export}.test.ts',
+  'test/sim/{recipes,week,undo,undo-facts,undo-histories,undo-histories-mixed,review-model,consistent-export}.test.ts',
   'test/sim/stored-history.test.ts',
   'test/sim/distant/*.test.ts',
   'test/sim/quorum/{ensemble,first-start,rolling-restart,stop-gate}.test.ts',

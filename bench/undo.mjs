@@ -10,7 +10,7 @@
  * - window: the disk and the peak memory of a deletion job and of its undo in `zooscope serve`.
  * - start: the time of short commands with a full history, divided by their time with an empty one.
  *
- * The other checkout's deletions get `--archive FILE`, because 1.0.0-rc.8 saves everything only then. Requires a build.
+ * Requires a build.
  */
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -49,8 +49,8 @@ try {
 
   const options = ['-Xmx2g', '-XX:TieredStopAtLevel=4'];
   const { port } = await startApacheServer({ name: 'bench', options, config: { snapCount: '10000000' } });
-  const ours = { cli: join(import.meta.dirname, '../out/main/cli.js'), needsArchiveFile: false };
-  const other = { cli: resolve(values.against, 'out/main/cli.js'), needsArchiveFile: true };
+  const ours = { cli: join(import.meta.dirname, '../out/main/cli.js') };
+  const other = { cli: resolve(values.against, 'out/main/cli.js') };
   for (const name of names) await PARTS[name]?.({ port, ours, other });
 } finally {
   cleanUpProcessesAndFiles();

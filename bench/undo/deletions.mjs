@@ -30,8 +30,7 @@ const toRow = (name, ours, other) => [name, ours.toFixed(2), other.toFixed(2), f
 
 /** @param {Checkout} checkout @param {string} home @param {number} port */
 function deleteByCommand(checkout, home, port) {
-  const archive = checkout.needsArchiveFile ? ['--archive', join(home, 'archive.jsonl.gz')] : [];
-  return runCommand(checkout, home, ['delete', toAddress(port), ROOT, '--recursive', '--yes', '--quiet', ...archive]);
+  return runCommand(checkout, home, ['delete', toAddress(port), ROOT, '--recursive', '--yes', '--quiet']);
 }
 
 /** @param {Checkout} checkout @param {string} home */

@@ -9,7 +9,7 @@ import { startWebHostWithHomeDirectory } from '../lib/app.mjs';
 import { readPeakBytes, runProgramAndMeasureUsage } from '../lib/measured-run.mjs';
 import { openWindowConnection } from '../lib/window-connection.mjs';
 
-/** @typedef {{ cli: string, needsArchiveFile: boolean }} Checkout */
+/** @typedef {{ cli: string }} Checkout */
 /** @typedef {{ port: number, ours: Checkout, other: Checkout }} Setup */
 
 const CHILDREN_PER_PARENT = 1_000;

@@ -21,7 +21,7 @@ const EXPECTED_STEPS = [
     ['import', 'copy', 'move', 'resume', 'redo', 'killed edit'].map((step) => `${step} in ${route}`),
   ),
   ...['window undoes command', 'command undoes window', 'two processes', 'other client during an action'],
-  ...['value recovered', 'all undone'],
+  ...['value recovered', 'all undone', 'denied write', 'ACL between two runs', 'version between two runs'],
 ];
 
 const folder = createTemporaryDirectory();

@@ -28,6 +28,8 @@ export const jobMessages = defineMessages('job', {
     'the sequence counter or version of {paths} would be too low for its application, so that numbers would repeat. Keeping it means advancing it {steps} times, which exceeds the limit of {limit}',
   countersNotKept:
     'the source was not deleted, because {n} sequence {n|counter|counters} could not be advanced in the target. Fix the listed failures and resume the job, or move without keeping the counters',
+  undoTableVersions:
+    "the undo would leave the version of {paths} unequal to the metadata_version of the table's replicas, so that ClickHouse cannot alter the table. A version cannot be lowered. To undo it anyway, add --accept-table-version",
   serverHeap:
     'These writes can add about {size} to the heap of a server, including its copy of the last 500 transactions. Check that every server has that much free.',
   invalidFilter: 'invalid filter at character {position}: {problem}',

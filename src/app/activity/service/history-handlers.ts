@@ -216,6 +216,7 @@ async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<Jo
     indexes,
     conflicts,
     acceptsAcl,
+    acceptsTableVersions,
     keepCounters,
     allowsPartial = false,
     isStrict = false,
@@ -228,7 +229,7 @@ async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<Jo
   const { operationId } = first.operation;
   const path = findCommonRootOfOperation(first.operation);
   const moves = createMoveLookup(deps, sides);
-  const options = { conflicts, acceptsAcl, keepCounters, allowsPartial, isStrict, moves };
+  const options = { conflicts, acceptsAcl, acceptsTableVersions, keepCounters, allowsPartial, isStrict, moves };
   return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, async (listeners, jobId) => {
     const sequence = new JobSequence();
     const prepare = async (side: UndoSide, selected: readonly number[] | null) => {

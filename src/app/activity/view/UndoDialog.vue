@@ -82,6 +82,7 @@ const { result: preview, failure: previewFailure, load, clear } = useRequest<Und
 const targetMismatch = shallowRef<Failure | null>(null);
 const confirmTarget = ref<boolean>(false);
 const acceptsAcl = ref<boolean>(false);
+const acceptsTableVersions = ref<boolean>(false);
 const counterChoice = ref<'undecided' | 'keep' | 'reset'>('undecided');
 const nodeCount = computed(() => preview.value?.total ?? indexes?.length ?? operation.nodes);
 const changeCount = computed(() => (preview.value ? countUndoChanges(preview.value) : nodeCount.value));
@@ -102,7 +103,10 @@ const unlock = computed(() => {
 const needsCounterChoice = computed(
   () => preview.value?.counterSteps !== undefined && counterChoice.value === 'undecided',
 );
-const canUndo = computed(() => preview.value !== null && !isBlocked.value && !needsCounterChoice.value);
+const needsTableConsent = computed(() => preview.value?.unequalTables !== undefined && !acceptsTableVersions.value);
+const canUndo = computed(
+  () => preview.value !== null && !isBlocked.value && !needsCounterChoice.value && !needsTableConsent.value,
+);
 
 const verb = computed(() => getUndoVerb(operation));
 const title = computed(() => {
@@ -132,6 +136,7 @@ const toRequest = (): UndoRequest => ({
   conflicts: conflicts.value,
   confirmTarget: confirmTarget.value,
   acceptsAcl: acceptsAcl.value,
+  acceptsTableVersions: acceptsTableVersions.value,
   keepCounters: counterChoice.value === 'undecided' ? undefined : counterChoice.value === 'keep',
 });
 
@@ -168,7 +173,7 @@ async function undo(): Promise<void> {
     :submit="submitLabel"
     :unlock="isBlocked ? undefined : unlock"
     :action="isBlocked ? skip : undo"
-    :danger="targetMismatch !== null || acceptsAcl"
+    :danger="targetMismatch !== null || acceptsAcl || acceptsTableVersions"
     :disabled="!canUndo && !isBlocked"
     :confirmation="confirmation"
     :failure-title="t(`history.${verb}Failed`)"
@@ -219,6 +224,7 @@ async function undo(): Promise<void> {
         "
       />
     </template>
+    <Checkbox v-if="preview?.unequalTables" v-model="acceptsTableVersions" :label="t('history.acceptTableVersions')" />
     <Checkbox v-if="aclConsent" v-model="acceptsAcl" :label="t(`history.${aclConsent}`)" />
     <template v-if="skip && (previewFailure || targetMismatch)" #aside>
       <Button @click="skip">{{ t('history.skip') }}</Button>

@@ -91,6 +91,9 @@ export function listUndoWarnings(operation: HistoryOperation, preview: UndoPrevi
   return [
     ...describeDenials(preview),
     ...(isAtomicOperation(operation) && hasSkippedEntries(preview) ? [t('history.outcome.partial')] : []),
+    ...(preview.unequalTables === undefined
+      ? []
+      : [t('history.outcome.unequalTables', { paths: preview.unequalTables })]),
     ...(preview.isStepwise ? [t('history.outcome.stepwise')] : []),
     ...parents
       .slice(0, MAX_NAMED_PARENTS)

@@ -147,6 +147,8 @@ export const UndoPreview = v.object({
   parents: v.optional(v.array(v.object({ path: NodePathSchema, acl: v.string() }))),
   /** The number of deleted znodes whose ACL was hidden. With `acceptsAcl`, they get a substitute. */
   hiddenAcls: v.optional(CountSchema),
+  /** Names the ClickHouse tables whose versions would be unequal, so that the request needs `acceptsTableVersions`. */
+  unequalTables: v.optional(v.string()),
   /** Set if the operation was one transaction, but its undo cannot be. */
   isStepwise: v.optional(v.literal(true)),
   /** A copy that keeps the whole target of a move in place. `originalPath` is null if the source is unknown. */
@@ -186,6 +188,7 @@ const UndoRequestSchema = v.object({
   allowsPartial: v.optional(v.boolean()),
   /** Whether the user accepts that a private value gets more readers, or that a hidden ACL gets a substitute. */
   acceptsAcl: v.optional(v.boolean()),
+  acceptsTableVersions: v.optional(v.boolean()),
   /** True restores all counters without a limit, and false none. */
   keepCounters: v.optional(v.boolean()),
   /** Forbids creating missing parents and undoing a transaction in steps, because no preview has announced either. */

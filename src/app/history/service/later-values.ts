@@ -31,7 +31,7 @@ export async function findGuardedAcls(
 }
 
 /** Returns the operation that began a chain of undos, or the oldest one that the journal still has. */
-async function findOriginalOperation(journal: UndoJournal, last: HistoryOperation): Promise<HistoryOperation> {
+export async function findOriginalOperation(journal: UndoJournal, last: HistoryOperation): Promise<HistoryOperation> {
   if (last.undoes === undefined) return last;
   try {
     return await findOriginalOperation(journal, (await journal.get(last.undoes)).operation);

@@ -4,7 +4,7 @@ import { getGrantedPerms } from '#core/model/acl-comparison.ts';
 import { Perms, WORLD_ANYONE_ID } from '#core/model/acl.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { findCommonAncestor, getParentPath, isInSubtree } from '#core/model/znode-path.ts';
-import { ListedVersionFinder } from '#core/transfer/counters/application-numbers.ts';
+import { findTableMetadataPath, ListedVersionFinder } from '#core/transfer/counters/application-numbers.ts';
 import type { JournalEntry } from './journal-entry.ts';
 
 export class OperationSummary {
@@ -12,6 +12,8 @@ export class OperationSummary {
   readonly created = { count: 0, root: '' };
   /** Whether the operation has set the ACL of a znode without reading its value. */
   hasUnreadValues = false;
+  /** The indexes of the saved values that may be a ClickHouse table's `metadata` or a replica's `metadata_version`. */
+  readonly tableEntries = new Set<number>();
   /** The number of children to recreate, by the path of their parent. */
   readonly #children = new Map<string | null, number>();
   readonly #counters = new Map<string, number>();
@@ -23,6 +25,7 @@ export class OperationSummary {
     const { action, path, data, stat } = entry;
     if (action === 'setAcl' && data === null && stat.dataLength > 0) this.hasUnreadValues = true;
     if (action === 'create') this.#addCreated(path);
+    if ((action === 'setData' || action === 'delete') && mayHoldTableVersion(path)) this.tableEntries.add(index);
     if (action !== 'delete') return;
 
     const mayBeParent = stat.cversion !== 0 || stat.numChildren > 0 || this.#children.has(path);
@@ -67,6 +70,9 @@ export class OperationSummary {
     if (ListedVersionFinder.mayNeed(path)) this.#versions += Math.max(0, stat.version);
   }
 }
+
+const mayHoldTableVersion = (path: string): boolean =>
+  path.endsWith('/metadata') || findTableMetadataPath(path) !== null;
 
 const isRestricted = ({ acl }: JournalEntry): boolean =>
   acl !== null && (getGrantedPerms(acl, WORLD_ANYONE_ID) & Perms.CREATE) === 0;

@@ -11,6 +11,7 @@ import { needsSubstituteAcl } from './substitute-acls.ts';
 import { predictDenials } from './undo-denials.ts';
 import { isUncounted, type UndoDecisionInput } from './undo-rules.ts';
 import { createPredictionInput, loadUndo, type UndoOptions } from './undo-setup.ts';
+import { findUnequalTables, formatTablePaths } from './undo-table-versions.ts';
 import { toMultiOps } from './undo-transaction.ts';
 import { formatAcl } from '#core/model/acl.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
@@ -58,6 +59,7 @@ export async function previewUndo(
   const hiddenAcls = steps.filter(
     ({ planned, outcome }) => outcome.reason === 'aclMasked' && needsSubstituteAcl(planned.image),
   ).length;
+  const tables = onlyCopy === null ? await findUnequalTables(undo, input, client.bulk, signal) : [];
   const isStepwise = indexes === null && isAtomicOperation(operation) && toMultiOps(steps, juteMaxBuffer) === null;
   const counterSteps = client.capabilities.cversionCountsChildren
     ? (await measureRequiredSteps(undo, (request) => request(client.bulk), signal)).excess
@@ -74,6 +76,7 @@ export async function previewUndo(
       parents: parents.map(({ path, acl }) => ({ path, acl: acl.map(formatAcl).join(',') })),
     }),
     ...(hiddenAcls > 0 && { hiddenAcls }),
+    ...(tables.length > 0 && { unequalTables: formatTablePaths(tables) }),
     ...(isStepwise && { isStepwise }),
     ...(denials.length > 0 && { denials }),
     ...(onlyCopy !== null && { onlyCopy }),

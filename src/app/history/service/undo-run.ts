@@ -1,7 +1,8 @@
 /** What the job of an undo shares with its dry run: the checks before the first write, the reports and the result. */
 
 import type { Clock } from '#core/base/clock.ts';
-import { CancelledError, ZooError } from '#core/model/errors.ts';
+import { jobMessages } from '#core/messages/jobs.ts';
+import { CancelledError, UsageError, ZooError } from '#core/model/errors.ts';
 import { toRelativePath } from '#core/model/relative-path.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import type { JobNodeResult, JobProgress, JobResult } from '#core/transfer/api.ts';
@@ -16,12 +17,15 @@ import { measureRequiredSteps } from './required-steps.ts';
 import type { UndoPlan } from './undo-plan.ts';
 import type { UndoOutcome } from './undo-rules.ts';
 import { createPredictionInput, loadUndo, type PlannedUndo, type UndoOptions } from './undo-setup.ts';
+import { findUnequalTables, formatTablePaths } from './undo-table-versions.ts';
 
 export interface UndoRunRequest extends UndoOptions {
   /** The root of the subtree that the operation changed. The undo reports each znode's path relative to this root. */
   readonly path: string;
   /** See `CopyOptions.keepCounters`. */
   readonly keepCounters?: boolean | undefined;
+  /** Whether the user accepts the hazard `unequalTableVersions`. */
+  readonly acceptsTableVersions?: boolean | undefined;
   readonly source: JobSessionProvider;
 }
 
@@ -40,6 +44,8 @@ export interface UndoDetailsListener {
   onCreatedZnode?(outcome: UndoOutcome): void;
   /** Called before the first write if the target of a move must stay. It may throw to end the job. */
   onOnlyCopy?(onlyCopy: OnlyCopy): void;
+  /** Called before the first write, with the `metadata` of the tables whose unequal versions the user has accepted. */
+  onUnequalTables?(paths: string): void;
 }
 
 const JOB_OPTIONS = { dryRun: false, ephemerals: false, acl: true, nodesPerSecondMax: null };
@@ -104,7 +110,7 @@ export abstract class UndoRun<Request extends UndoRunRequest> extends Controllab
   /**
    * Connects, and makes the checks that precede the first write.
    *
-   * @throws UsageError TooManyCounterSteps, and the errors of `TransferEnsembleConnection.prepare`.
+   * @throws UsageError TooManyCounterSteps or NotConfirmed, and the errors of `TransferEnsembleConnection.prepare`.
    */
   protected async check(undo: PlannedUndo, restoredSourceId: string | undefined): Promise<UndoPredictionInput> {
     const { endpoint } = this;
@@ -121,7 +127,20 @@ export abstract class UndoRun<Request extends UndoRunRequest> extends Controllab
 
     const { identities } = this.request.source;
     const session = { tools, identities, readIdentities: () => endpoint.readIdentities() };
-    return createPredictionInput(undo, session, onlyCopy !== null);
+    const input = await createPredictionInput(undo, session, onlyCopy !== null);
+    await this.#checkTables(undo, input);
+    return input;
+  }
+
+  async #checkTables(undo: PlannedUndo, input: UndoPredictionInput): Promise<void> {
+    const { endpoint } = this;
+    if (undo.plan.summary.tableEntries.size === 0 || input.hasOnlyCopies) return;
+
+    const paths = await endpoint.read((bulk) => findUnequalTables(undo, input, bulk, endpoint.signal));
+    if (paths.length === 0) return;
+    if (this.request.acceptsTableVersions !== true)
+      throw new UsageError('NotConfirmed', jobMessages.undoTableVersions({ paths: formatTablePaths(paths) }));
+    this.#observer?.onUnequalTables?.(formatTablePaths(paths));
   }
 
   protected reportEntry({ path, action, kind, data }: JournalEntry, { denied, ...outcome }: UndoOutcome): void {

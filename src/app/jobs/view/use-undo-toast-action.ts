@@ -56,7 +56,7 @@ export function useUndoToastAction(): (connectionId: string, path: string, isSma
       const request = { connectionId, operationId: operation.operationId, indexes: null, conflicts: 'leave' } as const;
       const job = await waitForQuickJob(await history.undo({ ...request, isStrict: true }));
       const needsDecision = (each: TransferJob | undefined): boolean =>
-        each?.failure?.code === 'TooManyCounterSteps' ||
+        ['TooManyCounterSteps', 'NotConfirmed'].includes(each?.failure?.code ?? '') ||
         ((operation.nodes > 1 || operation.kind === 'delete') && each?.state === 'done' && hasOnlySkipped(each));
       if (needsDecision(job) && !hasTyped()) {
         openPreview();

@@ -23,6 +23,8 @@ export class UndoJobResults implements UndoDetailsListener {
   readonly #firstOfPair = new Map<string, JobNodeResult>();
   /** The reasons of all results. */
   readonly reasons = new Set<string | null>();
+  /** Names the ClickHouse tables whose versions are left unequal. */
+  unequalTables: string | undefined;
 
   constructor(operation: HistoryOperation) {
     this.#operation = operation;
@@ -30,6 +32,10 @@ export class UndoJobResults implements UndoDetailsListener {
 
   onPlan({ dataAndAclPaths }: UndoPlan): void {
     this.#pairedPaths = dataAndAclPaths;
+  }
+
+  onUnequalTables(paths: string): void {
+    this.unequalTables = paths;
   }
 
   onOnlyCopy(onlyCopy: OnlyCopy): never {

@@ -6,7 +6,15 @@ import type { AuthArgument } from '#app/shared/cli/arguments.ts';
 export type UndoFlags = Readonly<
   Partial<
     Record<
-      'dryRun' | 'yes' | 'json' | 'overwrite' | 'partial' | 'confirmTarget' | 'acceptAcl' | 'keepCounters',
+      | 'dryRun'
+      | 'yes'
+      | 'json'
+      | 'overwrite'
+      | 'partial'
+      | 'confirmTarget'
+      | 'acceptAcl'
+      | 'acceptTableVersion'
+      | 'keepCounters',
       boolean
     >
   >

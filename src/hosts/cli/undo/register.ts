@@ -35,7 +35,11 @@ export const undoCli: CliCommandRegistration<ParsedUndoCommand> = {
       .option('--confirm-target', 'undo the change even if the ensemble may be another one')
       .option(
         '--accept-acl',
-        'also restore a private value whose znode has more readers now, or a znode whose archived ACL is incomplete',
+        'also restore a private value whose znode has more readers now, or a deleted znode whose ACL was hidden',
+      )
+      .option(
+        '--accept-table-version',
+        'undo the overwrite of a ClickHouse table even if that leaves its versions unequal',
       )
       .option('--keep-counters', 'restore all sequence counters, without the limit of 10,000 steps')
       .option('--no-keep-counters', 'restore no sequence counter or version')

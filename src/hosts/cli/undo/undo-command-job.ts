@@ -104,11 +104,12 @@ async function undoSides(undo: JobUndo, pending: readonly HistoryOperation[]): P
   return 0;
 }
 
-function reportRefusal({ deps }: JobUndo, error: unknown): number {
+function reportRefusal({ command, deps }: JobUndo, error: unknown): number {
   if (!(error instanceof UsageError) || error.code === 'AlreadyRunning') throw error;
   const failure = { code: error.code, message: error.message };
   deps.reportError(error, { type: 'end', state: 'refused', resumable: false, failure });
-  return error.code === 'OnlyCopy' ? EXIT_TRANSFER_INCOMPLETE : EXIT_USAGE;
+  const isPredicted = command.dryRun === true && error.code === 'NotConfirmed';
+  return error.code === 'OnlyCopy' || isPredicted ? EXIT_TRANSFER_INCOMPLETE : EXIT_USAGE;
 }
 
 /** Each side of a move's undo reports its own ID. A script may run both, of which the first has done all the work. */

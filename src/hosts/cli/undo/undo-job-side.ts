@@ -13,6 +13,7 @@ import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
 import { toJournaledJob, type JournaledJob } from '#app/writes/service/journaled-job.ts';
+import { hazardMessages } from '#core/messages/hazards.ts';
 import { escapeForDisplay, toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobNodeResult, JobResult } from '#core/transfer/api.ts';
@@ -35,7 +36,7 @@ import type { ParsedUndoCommand } from './parsed-command.ts';
 
 const MAX_EXAMPLES = 10;
 /** These end an undo before its first write. */
-const REFUSAL_CODES = ['OnlyCopy', 'OtherEnsemble'];
+const REFUSAL_CODES = ['OnlyCopy', 'OtherEnsemble', 'NotConfirmed'];
 
 /** What the sides of one `zooscope undo` share. */
 export interface JobUndo {
@@ -60,6 +61,8 @@ export interface JobUndo {
 interface Pass {
   readonly dryRun: boolean;
   readonly acceptsAcl: boolean;
+  /** Set for the plan before a question, which names the tables instead of refusing them. */
+  readonly precedesQuestion?: true;
   readonly onItems: (items: readonly JobNodeResult[]) => void;
   readonly onProgress?: UndoJobDeps['onProgress'] | undefined;
 }
@@ -68,6 +71,7 @@ interface EndedPass {
   /** Null if the process exits without waiting for the job. */
   readonly result: JobResult | null;
   readonly reasons: ReadonlySet<string | null>;
+  readonly unequalTables: string | undefined;
   readonly undoId: string | undefined;
   /** The exit code for the signal that interrupted the job, if any. */
   readonly interrupted: number | null;
@@ -82,6 +86,8 @@ export class SideUndo {
   readonly #connection: SideConnection;
   /** It gives the reports their root. */
   readonly #task: TransferOperationAndOperands;
+  /** Whether a question has named the unequal versions of a table. */
+  #hasNamedTables = false;
 
   constructor(
     undo: JobUndo,
@@ -131,10 +137,17 @@ export class SideUndo {
     const { undoId } = ended;
     const archive = json === true && undoId !== undefined ? { undoId, needsAuth: command.auth.length > 0 } : null;
     report.end(result, result.resumable && !dryRun, archive, dryRun && json !== true ? undefined : deleted);
+    if (!this.#hasNamedTables) this.#warnAboutTables(ended);
     for (const text of listAdvice(result, ended.reasons)) deps.stderr(`zooscope: ${text}\n`);
     if (result.failure !== null && result.state === 'stopped')
       deps.stderr(`zooscope: ${toSingleLine(result.failure.message)}\n`);
     return this.#chooseExitCode(result, ended);
+  }
+
+  #warnAboutTables({ unequalTables: paths }: EndedPass): void {
+    if (paths === undefined) return;
+    this.#undo.deps.stderr(`zooscope: warning: ${hazardMessages.unequalTableVersions({ paths }).text}\n`);
+    this.#hasNamedTables = true;
   }
 
   #chooseExitCode(end: JobResult, { interrupted, reasons }: EndedPass): number {
@@ -159,7 +172,7 @@ export class SideUndo {
         if ((item.action === 'leave' || item.action === 'fail') && examples.length < MAX_EXAMPLES)
           examples.push(formatTransferItem(item, this.#task, true) ?? '');
     };
-    const plan = (acceptsAcl: boolean) => this.#runPass({ dryRun: true, acceptsAcl, onItems });
+    const plan = (acceptsAcl: boolean) => this.#runPass({ dryRun: true, precedesQuestion: true, acceptsAcl, onItems });
 
     let planned = await plan(command.acceptAcl === true);
     const { exposesValue = 0, aclMasked = 0 } = planned.result?.progress.leftOut ?? {};
@@ -186,6 +199,7 @@ export class SideUndo {
     for (const path of planned.result.createdParents ?? [])
       deps.stderr(`zooscope: warning: the undo creates the missing parent ${escapeForDisplay(path)} without data\n`);
 
+    this.#warnAboutTables(planned);
     const place = `${this.#connection.connect} ${escapeForDisplay(this.#operation.path)}`;
     const writes = `${formatNodeCount(counts.create + counts.change)} to restore, ${counts.remove} to delete`;
     if (await askYesOrNo(hooks.terminal, `Undo the ${name} in ${place} (${writes})?`)) return acceptsAcl;
@@ -232,11 +246,17 @@ export class SideUndo {
       throw ended.failure;
 
     const result = ended && results.toResult(ended);
-    return { result, reasons: results.reasons, undoId, interrupted: interruption.exitCode() };
+    return {
+      result,
+      reasons: results.reasons,
+      unequalTables: results.unequalTables,
+      undoId,
+      interrupted: interruption.exitCode(),
+    };
   }
 
   async #createJob(
-    { dryRun, acceptsAcl }: Pass,
+    { dryRun, acceptsAcl, precedesQuestion }: Pass,
     listeners: Omit<UndoJobDeps, 'clock' | 'tools'>,
   ): Promise<JournaledJob> {
     const { command, journal, writer, jobId } = this.#undo;
@@ -245,6 +265,7 @@ export class SideUndo {
       indexes: null,
       conflicts: command.overwrite === true ? 'overwrite' : 'leave',
       acceptsAcl,
+      acceptsTableVersions: precedesQuestion ?? command.acceptTableVersion ?? this.#hasNamedTables,
       keepCounters: command.keepCounters,
       source: this.#connection.source,
       moves: this.#createMoveLookup(),

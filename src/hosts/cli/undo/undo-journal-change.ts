@@ -122,6 +122,7 @@ function toConsoleCommand(
     '--partial': command.partial,
     '--confirm-target': command.confirmTarget,
     '--accept-acl': command.acceptAcl,
+    '--accept-table-version': command.acceptTableVersion,
     '--keep-counters': command.keepCounters === true,
     '--no-keep-counters': command.keepCounters === false,
   }).flatMap(([flag, isSet]) => (isSet === true ? flag : []));

@@ -71,7 +71,12 @@ export async function runAction(action: Action, context: ActionContext): Promise
 
 async function runArguments(argv: readonly string[], { signal }: ActionContext): Promise<Outcome> {
   const { code, out, err } = await runCommand(argv, signal);
-  return { succeeded: code === 0, output: `${out}${err}exit code ${code}`, canResume: code === EXIT_INTERRUPTED };
+  return {
+    succeeded: code === 0,
+    output: `${out}${err}exit code ${code}`,
+    canResume: code === EXIT_INTERRUPTED,
+    exitCode: code,
+  };
 }
 
 function toArguments(action: Action, { getAddress, resumes }: ActionContext): string[] {

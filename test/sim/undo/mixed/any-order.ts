@@ -89,7 +89,7 @@ async function writeAsOtherClient(history: MixedHistory, running?: Change): Prom
 }
 
 /** Undoes each change that has destroyed the last copy of a value, with `--overwrite`, and expects that value back. */
-async function recoverDestroyedValues(history: MixedHistory): Promise<void> {
+export async function recoverDestroyedValues(history: MixedHistory): Promise<void> {
   const { ledger } = history;
   const destroyers = new Map(ledger.destroyers);
 

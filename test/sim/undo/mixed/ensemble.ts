@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { createSeededRandom } from '#core/base/random.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
+import { formatAcl } from '#core/model/acl.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { connectZooKeeper } from '#core/client/connect-zookeeper.ts';
 import type { ConnectionEvents, Transport } from '#core/client/transport.ts';
@@ -16,6 +17,9 @@ import { InMemoryConnection, InMemoryNetwork, type WritingClient } from '../netw
 export interface Znode {
   readonly value: string;
   readonly czxid: bigint;
+  readonly version: number;
+  readonly aversion: number;
+  readonly acl: string;
 }
 export type Tree = ReadonlyMap<string, Znode>;
 
@@ -74,8 +78,10 @@ export class GatedEnsemble {
     const addChildren = (parent: string): void => {
       for (const name of (reader.children(parent) ?? []).toSorted()) {
         const path = `${parent}/${name}`;
-        const { data, stat } = reader.getNodeForReply(path)!;
-        tree.set(path, { value: data === null ? '' : decodeUtf8(data), czxid: stat.czxid });
+        const { data, stat, acl } = reader.getNodeForReply(path)!;
+        const { czxid, version, aversion } = stat;
+        const value = data === null ? '' : decodeUtf8(data);
+        tree.set(path, { value, czxid, version, aversion, acl: acl.map(formatAcl).join(',') });
         addChildren(path);
       }
     };

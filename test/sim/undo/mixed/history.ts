@@ -3,7 +3,9 @@
  *
  * - A change that has written is one entry of the list, also if it was resumed. Only a killed creation may have none.
  * - Without `--overwrite`, an undo destroys no last copy of a value, unless the undone change brought that value.
- * - The first undo of a change, if it reports success, has restored each znode that the change wrote.
+ * - The first undo of a change, if it reports success, has restored each znode that the change wrote. A deleted one has
+ *   its last ACL, and its version if that is in use.
+ * - An entry lists the znodes that its action wrote, and says whether that was complete (`entry-check.ts`).
  */
 
 import { encodeUtf8 } from '#core/base/utf8.ts';
@@ -13,6 +15,7 @@ import { createFolder } from '../../review/command-line.ts';
 import { RandomScenarioGenerator } from '../choices.ts';
 import { listRoutes, listUndoRoutes, ROUTES, type Action, type Edit, type Route } from './actions.ts';
 import { listChangesByCommand } from './command.ts';
+import { findEntryMismatch } from './entry-check.ts';
 import { Change, formatTree, Ledger } from './ledger.ts';
 import { SUBTREES, type Disturbance, type RunOutcome, type Site } from './site.ts';
 
@@ -109,8 +112,9 @@ export class MixedHistory {
 
   async perform(change: Change, disturbance?: Disturbance, resumes = false): Promise<RunOutcome> {
     const { action, undone } = change;
-    const { at, meanwhile, end } = disturbance ?? {};
+    const { at, meanwhile, end, denies } = disturbance ?? {};
     this.trace.push(`${resumes ? 'resume ' : ''}${formatAction(action)}${at ? `, ${end ?? 'held'} at ${at}` : ''}`);
+    if (denies !== undefined) this.trace.push(`  the server denies writes of ${denies}`);
     const isFirstUndo = undone !== undefined && ++undone.undoCount === 1;
     if (resumes) change.noteResume(this.ledger.tree);
 
@@ -134,6 +138,7 @@ export class MixedHistory {
 
     if (change.id === undefined && change.writes.size > 0) this.#findContinuedEntry(change);
     if (isFirstUndo && outcome.succeeded && !wasOvertaken) this.#checkRestored(undone);
+    if (!resumes && !wasOvertaken && !outcome.wasKilled) await this.#checkEntry(change, outcome, disturbance);
     if (this.#violation !== undefined) throw new Error(this.#violation);
 
     this.#addCoverage(change, outcome, resumes);
@@ -168,6 +173,22 @@ export class MixedHistory {
   #checkRestored(undone: Change): void {
     const paths = this.ledger.listUnrestoredPaths(undone);
     if (paths.length > 0) this.#violation ??= `the undo has succeeded without restoring ${paths.join(', ')}`;
+
+    const wrong = this.ledger.listWrongRecreations(undone);
+    if (wrong.length > 0)
+      this.#violation ??= `the undo has succeeded with another ACL or version of ${wrong.join(', ')}`;
+  }
+
+  async #checkEntry(change: Change, outcome: RunOutcome, disturbance: Disturbance | undefined): Promise<void> {
+    const { window } = this.site;
+    const sides =
+      this.changes.get(change.id ?? '') === change ? (await window.listChanges()).get(change.id!) : undefined;
+    if (sides === undefined) return;
+    const { undone } = change;
+    const followsKill = [...this.changes.values()].some((each) => each.undone === undone && each.mayLackCreations);
+    const adoptedPaths = new Set(followsKill ? undone?.deleted.keys() : []);
+    const entry = { sides, paths: await window.listChangedPaths(sides), adoptedPaths };
+    this.#violation ??= findEntryMismatch(change, entry, outcome, disturbance);
   }
 
   async #claimNewEntries(change: Change): Promise<void> {

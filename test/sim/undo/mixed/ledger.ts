@@ -1,5 +1,6 @@
 /** Remembers who wrote and who destroyed each value. It knows only the servers' trees, and nothing of the undo records. */
 
+import { isDeepStrictEqual } from 'node:util';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import type { Action, Edit } from './actions.ts';
 import type { Tree, Znode } from './ensemble.ts';
@@ -26,6 +27,10 @@ export class Change {
   /** True for an undo, and false for an edit or a redo. */
   readonly isReverse: boolean;
   readonly writes = new Map<string, ValueChange>();
+  /** The paths whose existence, data or ACL it has changed, even to an equal value. */
+  readonly touchedPaths = new Set<string>();
+  /** The znodes that it has deleted, as they were then. */
+  readonly deleted = new Map<string, Znode>();
   /** The values that it has overwritten in a znode that someone else then wrote, before the change had ended. */
   readonly supersededValues = new Set<string | undefined>();
   id: string | undefined;
@@ -92,6 +97,8 @@ export class Ledger {
     for (const path of new Set([...this.tree.keys(), ...tree.keys()])) {
       const old = this.tree.get(path);
       const written = tree.get(path);
+      if (!isDeepStrictEqual(old, written)) author?.touchedPaths.add(path);
+      if (old !== undefined && written === undefined) author?.deleted.set(path, old);
       if (old?.value === written?.value) continue;
       if (old !== undefined && old.czxid === written?.czxid)
         this.#replacedPaths.set(old.value, [...(this.#replacedPaths.get(old.value) ?? []), path]);
@@ -126,6 +133,15 @@ export class Ledger {
     const { edit } = undone.chain;
     if (edit.verb !== 'move' || undone.isReverse) return false;
     return (this.#replacedPaths.get(value) ?? []).some((path) => isInSubtree(path, edit.from));
+  }
+
+  /** Returns the deleted znodes that are back with another ACL, or with a version in use that is lower. */
+  listWrongRecreations({ deleted }: Change): string[] {
+    const isWrong = ([path, { acl, version }]: [string, Znode]): boolean => {
+      const now = this.tree.get(path);
+      return now !== undefined && (now.acl !== acl || (path.endsWith('/brokers/seqid') && now.version < version));
+    };
+    return [...deleted].filter(isWrong).map(([path]) => path);
   }
 
   /** Returns the paths that do not have the value from before a change. */

@@ -9,6 +9,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { vi } from 'vitest';
+import { READ_ACL } from '#core/model/acl.ts';
 import { isInWindowProcess, isResumable, runAction, type Action } from './actions.ts';
 import { GatedEnsemble, type Tree, type WriteGate } from './ensemble.ts';
 import { captureFolder, restoreFolder, type FolderState } from './folder-state.ts';
@@ -23,6 +24,8 @@ export interface Disturbance {
   readonly at: number;
   /** Runs while the write is on its way. */
   readonly meanwhile?: () => Promise<void>;
+  /** The server denies every write of this znode, whatever its number. */
+  readonly denies?: string;
   /** With `killAfter`, the server still gets the write. */
   readonly end?: 'cancel' | 'killBefore' | 'killAfter';
 }
@@ -34,10 +37,21 @@ export interface RunOutcome extends Outcome {
 /** The frame of a request that the server rejects: its length, an xid, the opcode of delete, the path `/` and any version. */
 const ROOT_DELETION = ['00000011', '00000000', '00000002', '000000012f', 'ffffffff'].join('');
 
-function toRejectedWrite(frame: Buffer): Buffer {
-  const rejected = Buffer.from(ROOT_DELETION, 'hex');
+function toRejectedWrite(frame: Buffer, replacement = ROOT_DELETION): Buffer {
+  const rejected = Buffer.from(replacement, 'hex');
   rejected.writeInt32BE(frame.readInt32BE(4), 4);
   return rejected;
+}
+
+/** It grants nothing but READ. */
+const LOCKED = '/l';
+/** Like `ROOT_DELETION`, for the child `/l/x`, which the server answers with NoAuth. */
+const DENIED_DELETION = ['00000014', '00000000', '00000002', '000000042f6c2f78', 'ffffffff'].join('');
+
+function denyWriteOf(path: string, frame: Buffer): Buffer {
+  const encodedPath = Buffer.from(`....${path}`);
+  encodedPath.writeInt32BE(path.length);
+  return frame.includes(encodedPath) ? toRejectedWrite(frame, DENIED_DELETION) : frame;
 }
 
 export class Site {
@@ -60,6 +74,7 @@ export class Site {
     for (const ensemble of this.#ensembles) {
       ensemble.gate = (frame) => this.#gate(frame);
       await ensemble.other.create(ROOT, null);
+      await ensemble.other.create(LOCKED, null, { acl: READ_ACL });
     }
     await this.#openWindow();
   }
@@ -88,6 +103,7 @@ export class Site {
     const outerGate = this.#gate;
     this.#gate = async (frame) => {
       if (killedState !== null) return toRejectedWrite(frame);
+      if (disturbance?.denies !== undefined) return denyWriteOf(disturbance.denies, frame);
       if (++writes !== disturbance?.at) return this.alterWrite(frame);
 
       const { meanwhile, end } = disturbance;

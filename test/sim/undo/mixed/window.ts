@@ -19,6 +19,7 @@ export interface Outcome {
   readonly output: string;
   /** Whether a job has stopped early, and offers to be resumed. */
   readonly canResume?: boolean;
+  readonly exitCode?: number;
 }
 
 export class BackendWindow {
@@ -120,6 +121,16 @@ export class BackendWindow {
     const query = { profileId: null, path: null, below: true, from: 0, count: 500 };
     const changes = groupChanges((await this.call('history.list', query)).operations);
     return new Map([...changes.values()].map((sides) => [getUndoId(sides[0]), sides]));
+  }
+
+  /** Returns the paths that Activity lists as changed. */
+  async listChangedPaths(change: HistoryChange): Promise<Set<string>> {
+    const paths = new Set<string>();
+    for (const { operationId } of change) {
+      const { entries } = await this.call('history.entries', { operationId, from: 0, count: 500 });
+      for (const { path } of entries) paths.add(path);
+    }
+    return paths;
   }
 
   /** Returns the old values that Activity shows for a change. */

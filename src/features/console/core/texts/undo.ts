@@ -18,6 +18,8 @@ export const CONSOLE_UNDO_TEXTS_EN = {
   undoSubstitutedAcl: 'Warning: {path} has a substitute ACL, because its own was hidden.',
   undoHiddenAcls:
     'The ACL of {nodes} {nodes|znode|znodes} was hidden. To recreate a deleted znode with a substitute ACL, run "undo --accept-acl {id}".',
+  undoUnequalTables:
+    "Warning: the version of {paths} will differ from the metadata_version of the table's replicas, so that ClickHouse cannot alter the table.",
   undoExposes:
     'The undo would let more clients read the private {nodes|value|values} of {nodes} {nodes|znode|znodes}. Check the {nodes|ACL|ACLs}, or run "undo --accept-acl {id}".',
   undoOnlyCopy:

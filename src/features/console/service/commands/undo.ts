@@ -64,6 +64,7 @@ interface UndoConsent {
   readonly allowsPartial: boolean;
   readonly isStrict: boolean;
   readonly acceptsAcl: boolean;
+  readonly acceptsTableVersions: boolean;
   readonly keepCounters: boolean | undefined;
 }
 
@@ -121,6 +122,7 @@ async function announceUndo(
   }
 
   for (const parent of preview.parents ?? []) call.warn('undoWillCreateParent', parent);
+  if (preview.unequalTables !== undefined) call.warn('undoUnequalTables', { paths: preview.unequalTables });
   if (preview.isStepwise) call.warn('undoStepwise', {});
   if (preview.denials !== undefined) call.warn('undoWillBeDenied', {});
   printDenials(call, preview.denials);
@@ -274,7 +276,7 @@ async function confirmUndo(
   { preview, acceptsAcl, isExposing }: AnnouncedUndo,
 ): Promise<UndoConsent> {
   const isStrict = preview === null || isStrictUndo(preview);
-  const isRisky = nodes > 1 || !isStrict || isExposing === true;
+  const isRisky = nodes > 1 || !isStrict || isExposing === true || preview?.unequalTables !== undefined;
   const replacedBytes = operation?.kind === 'delete' ? 0 : operation?.bytes;
   const wasAsked = await confirmWrite(call, {
     preview: () => printSkipped(call, preview),
@@ -288,6 +290,8 @@ async function confirmUndo(
     allowsPartial: hasSeenSkipped || call.args.isEnabled('--partial'),
     isStrict,
     acceptsAcl,
+    acceptsTableVersions:
+      call.args.isEnabled('--accept-table-version') || (wasAsked && preview?.unequalTables !== undefined),
     keepCounters: parseKeepCounters(call),
   };
 }
@@ -344,7 +348,7 @@ async function undoWrite(
 
 export const undoConsoleCommands: ConsoleCommandGroup = {
   undo: {
-    usage: `[--list] [--overwrite] [--partial] [--accept-acl] ${COUNTER_FLAGS} [--confirm-target] [id|path]`,
+    usage: `[--list] [--overwrite] [--partial] [--accept-acl] [--accept-table-version] ${COUNTER_FLAGS} [--confirm-target] [id|path]`,
     run: undo,
   },
 };

@@ -52,7 +52,10 @@ export const historyMessages = {
   acceptSubstituteAcl: 'Recreate the znodes whose ACL was hidden, with my login in place of their digest users',
   acceptBothAcls:
     'Undo anyway: let more clients read the private values, and put my login in place of hidden digest users',
+  acceptTableVersions: 'Undo anyway, and leave the versions unequal',
   outcome: {
+    unequalTables:
+      'The version of {paths} will differ from the metadata_version of the table’s replicas, so that ClickHouse cannot alter the table.',
     unnecessary: 'No znode needs to change.',
     remove: 'Deletes {n} {n|znode|znodes}.',
     create: 'Recreates {n} {n|znode|znodes}.',

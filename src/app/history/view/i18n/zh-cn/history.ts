@@ -46,7 +46,9 @@ export const historyMessages: TranslationOf<typeof enHistory> = {
   acceptAcl: '仍然撤销，并允许更多客户端读取私有值',
   acceptSubstituteAcl: '重建 ACL 被隐藏的节点，并用我的登录身份代替其中的 digest 用户',
   acceptBothAcls: '仍然撤销：允许更多客户端读取私有值，并用我的登录身份代替被隐藏的 digest 用户',
+  acceptTableVersions: '仍然撤销，并接受版本号不一致',
   outcome: {
+    unequalTables: '{paths} 的版本号将与该表各副本的 metadata_version 不一致，ClickHouse 将无法再对该表执行 ALTER。',
     unnecessary: '没有需要更改的节点。',
     remove: '将删除 {n} 个节点。',
     create: '将重建 {n} 个节点。',

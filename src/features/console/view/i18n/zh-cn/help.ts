@@ -43,7 +43,7 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'help.txn': '通过一个 multi 请求原子执行多个操作。\n示例：txn "check /a 3" "set /a x" "delete /b"',
     'help.check': '检查节点版本，不匹配时报错。',
     'help.undo':
-      '撤销当前控制台的上一次写操作，或指定 ID 的操作。\n  --list [路径]     列出操作及 ID\n  --overwrite       同时覆盖该操作之后发生的变更\n  --partial         尽可能撤销事务中的其余部分\n  --accept-acl      即使节点现在可被更多用户读取，也恢复私有值\n  --confirm-target  即使该操作是在其他服务器上执行的，也在此处撤销\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
+      '撤销当前控制台的上一次写操作，或指定 ID 的操作。\n  --list [路径]     列出操作及 ID\n  --overwrite       同时覆盖该操作之后发生的变更\n  --partial         尽可能撤销事务中的其余部分\n  --accept-acl      即使节点现在可被更多用户读取，也恢复私有值；或替代被隐藏的 ACL\n  --accept-table-version  即使 ClickHouse 表的版本号将不一致，也撤销覆盖\n  --confirm-target  即使该操作是在其他服务器上执行的，也在此处撤销\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.deleteall':
       '预览后递归删除子树。\n  --name  仅删除名称匹配的子节点，例如 deleteall --name test-* /app\n  --save-large  同时保存大值，但读取它们可能使堆内存几乎耗尽的服务器崩溃\n  --no-archive  不保存撤销所需的数据，并同时删除无法保存的节点\n  -b      无实际作用，仅为兼容 zkCli',
     'option.--accept-acl': '即使会放宽访问权限、暴露私有值、写入替代 ACL，或删除节点并丢失其隐藏的 ACL，也照常执行',

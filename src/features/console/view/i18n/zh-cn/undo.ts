@@ -20,6 +20,8 @@ export const undoTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     undoWillSubstituteAcl: '警告：撤销会替换 {nodes} 个节点被隐藏的 ACL，原有用户可能因此无法访问。',
     undoSubstitutedAcl: '警告：{path} 原有的 ACL 被隐藏，因此使用了替代 ACL。',
     undoHiddenAcls: '{nodes} 个节点的 ACL 被隐藏。如需用替代 ACL 重建已删除的节点，请运行 "undo --accept-acl {id}"。',
+    undoUnequalTables:
+      '警告：{paths} 的版本号将与该表各副本的 metadata_version 不一致，ClickHouse 将无法再对该表执行 ALTER。',
     undoExposes: '撤销会使 {nodes} 个节点的私有值可被更多客户端读取。请检查 ACL，或运行 "undo --accept-acl {id}"。',
     undoOnlyCopy:
       '移动的目标可能持有某个值的唯一副本，因此予以保留。请比较两侧，将需要的内容复制回去，再自行删除其余节点。如果之后的命令移动或删除了源且尚未撤销，也可以先撤销该命令。',
