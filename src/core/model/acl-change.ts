@@ -20,7 +20,7 @@ export interface AclChangeAssessment extends AclComparison {
 /** Returns a key that is equal for ACLs with the same entries, regardless of order and duplicates. */
 export function toCanonicalAclKey(acl: readonly Acl[]): string {
   const entries = acl.map(({ perms, id }) => JSON.stringify([id.scheme, id.id, perms]));
-  return [...new Set(entries)].sort().join();
+  return entries.length === 1 ? (entries[0] as string) : [...new Set(entries)].sort().join();
 }
 
 /** Applies a change to an ACL. Returns null if the result would be empty, because servers reject an empty ACL. */

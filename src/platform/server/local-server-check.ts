@@ -18,15 +18,27 @@ export type LocalPortOwner = 'ensemble' | 'other' | 'unknown';
 const CONF_TIMEOUT_MS = 2_000;
 const UNINFORMATIVE_REPLY = /not currently serving requests|not in the whitelist/;
 
+/** Every poll of an ensemble opens several connections, so the folder that last owned a port is checked first. */
+const lastFolders = new Map<string, string>();
+
 /** @param directory The directory of the ensemble. */
 export async function identifyLocalPortOwner(
   directory: string,
   server: ServerAddress,
   transport: Transport,
 ): Promise<LocalPortOwner> {
+  const key = `${server.port} ${directory}`;
+  const last = lastFolders.get(key);
+  const isStillRecorded = last !== undefined && (await findRecordedFolder([last], server.port)) !== null;
+  if (isStillRecorded && (await isEmbeddedServerRunning(last))) return 'ensemble';
+  lastFolders.delete(key);
+
   const folders = await listServerFolders(directory);
   const recorded = await findRecordedFolder(folders, server.port);
-  if (recorded !== null && (await isEmbeddedServerRunning(recorded))) return 'ensemble';
+  if (recorded !== null && (await isEmbeddedServerRunning(recorded))) {
+    lastFolders.set(key, recorded);
+    return 'ensemble';
+  }
 
   const options = { timeoutMs: CONF_TIMEOUT_MS };
   const reply = await sendFourLetterCommand(transport, nodeJsClock, server, 'conf', options).catch(() => null);

@@ -15,6 +15,8 @@ import { useActivityEntryText } from './activity-actions.ts';
 import { useOtherProcesses } from './use-other-processes.ts';
 
 const MAX_ROWS = 4;
+/** The Overview is often left open, so this list is refreshed no more often than its servers. */
+const POLL_INTERVAL_MS = 5_000;
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -22,7 +24,7 @@ const { shortTime } = useFormat();
 const list = useActivityListStore();
 const activity = useActivityStore();
 const connections = useConnectionsStore();
-useOtherProcesses();
+useOtherProcesses(POLL_INTERVAL_MS);
 const profileId = computed(() => connections.byId.get(connectionId)?.profileId);
 const describe = useActivityEntryText(() => profileId.value);
 const rows = computed(() =>

@@ -7,11 +7,11 @@ import { useActivityListStore } from './stores/activity-list.ts';
 
 const POLL_INTERVAL_MS = 2_000;
 
-export function useOtherProcesses(): void {
+export function useOtherProcesses(intervalMs = POLL_INTERVAL_MS): void {
   const list = useActivityListStore();
   const onScreen = useIsOnScreen();
   const visibility = useDocumentVisibility();
-  const { pause, resume } = useIntervalFn(() => void list.refresh(), POLL_INTERVAL_MS, {
+  const { pause, resume } = useIntervalFn(() => void list.refresh(), intervalMs, {
     immediate: false,
     immediateCallback: true,
   });
