@@ -1,17 +1,25 @@
 /** Finds the secrets that are not written as `name=value` or `name: value`. The time must stay linear. */
 
-import type { FoundSecret, SecretSpan, SecretTest } from './secret-spans.ts';
+import { USER_AT_HOST } from './logins.ts';
+import { matchAt, type FoundSecret, type HintedName, type SecretSpan, type SecretTest } from './secret-spans.ts';
+import { findInSql } from './sql-secrets.ts';
 
-/** Matches the password in a URL. It may contain `@`, as in `redis://app:p@ss@cache`. */
-const URL_PASSWORD = /(?<=:\\?\/\\?\/[^\s:/@"]{0,200}:)[^\s/@"]+(?:@[^\s/@"'?,;&<]+){0,5}(?=@)/g;
+/** Captures the password in a URL. It may contain `@`, as in `redis://app:p@ss@cache`. */
+const URL_PASSWORD = /:\\?\/\\?\/[^\s:/@"]{0,200}:([^\s/@"]+(?:@[^\s/@"'?,;&<]+){0,5})(?=@)/dg;
 /** Captures the password after a user with `@`, as in `smtp://ann@test.org:pw1@mail`, but not a port. */
 const PASSWORD_AFTER_EMAIL = /:\\?\/\\?\/[\w.+-]{1,200}@[\w.-]{1,200}\\?:(?!\d{1,5}[,;?])([^\s/@"]{1,200})@/dg;
 /** Captures a password with a slash, as in `s3a://id:a/b@bucket`, but not a port with a path. */
 const PASSWORD_WITH_SLASH = /:\\?\/\\?\/[\w.-]{2,200}\\?:(?!\d{1,5}\/)([\w+=-]{1,200}\/[\w+=/-]{1,200})@\w/dg;
-/** Captures the password of a ShardingSphere user, such as `- root@%:pw1` or `- app@:pw1`. */
-const SHARDINGSPHERE_PASSWORD = /^ {0,200}- ["']?\w{1,200}@(?:[\d.]{0,20}%)?:([^\s"']+)/dgm;
-const PRIVATE_KEY =
-  /[\w+/\\](?<=BEGIN [A-Z ]{0,20}PRIVATE KEY(?: BLOCK)?-----\s{0,200}.)(?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
+/** Captures the password of a ShardingSphere user without a named host, such as `my-app@%:pw1` or `- app@:pw1`. */
+const ANY_HOST_PASSWORD = /(?:\w@[\d.]{0,20}%|^ {0,200}- ["']?[\w.-]{1,200}@)\\?:((?:[^\s"'<,\]]|[,\]](?![\s"']|$)|<(?!\/))+)/dgm;
+/** Matches the start of the list `users`, in which any `user@host:` precedes a password. */
+const USER_LIST = /users(?:\[\d+\])?\\?["']?\s{0,9}[:=>]/g;
+/** Captures the password of the list's next user, after any punctuation, tags and comments. */
+const LISTED_PASSWORD = new RegExp(
+  String.raw`(?:[\s[,"'\\]|- |<\/?\w+>|#(?= *- )|#.*\n){0,400}${USER_AT_HOST.source}((?:[^\s"'<,\]\\]|\\[^"]|[,\]](?![\s"']|$)|<(?!\/))*)`,
+  'dy',
+);
+const PRIVATE_KEY = /PRIVATE KEY(?: BLOCK)?-----(?<=BEGIN [A-Z ]{0,40}-----)\s{0,200}([\w+/\\](?:[\w+/=\\\s:,]|-(?!-)){0,65536})/dg;
 /** Matches the password in a DSN of Go's MySQL driver, such as `root:pw1@tcp(db:3306)/shop` or `root:pw1@/shop`. */
 const DSN_PASSWORD = /(?<=\w\\?:)(?!\\?\/\\?\/)[^\s"']{1,200}?(?=@(?:(?:tcp[46]?|unix|cloudsql)\(|\/\w))/g;
 /** Captures the password in `jdbc:oracle:thin:scott/pw1@db:1521:shop`. */
@@ -27,16 +35,53 @@ const BARE_AUTHORIZATION = new RegExp(
 );
 /** Captures the token that is the whole login of a URL, as for GitHub or Sentry, but not a name such as `ci-deploy`. */
 const URL_TOKEN = /https?\\?:\\?\/\\?\/(?![A-Za-z_-]{1,31}@)([\w-]{20,200})@/dg;
-/** Captures the password in Redis's `requirepass pw1`. */
-const REDIS_PASSWORD = /^(?:requirepass|masterauth)[ \t]{1,200}([^\s=:].*)/dgm;
+/** Captures the password in Redis's `requirepass pw1`, also in a comment if nothing follows it. */
+const REDIS_PASSWORD =
+  /^(?:(?:requirepass|masterauth|sentinel auth-pass \S+)[ \t]{1,200}([^\s=:].*)|# ?(?:requirepass|masterauth) ([^\s<]+)$)/dgm;
+/** Captures the credential after a scheme, shortly after the header's name, as in `Authorization, Basic YTpi`. */
+const NEARBY_AUTHORIZATION =
+  /authorization(?:\W|value){1,60}(?:bearer|basic) ((?:[\w.~+/=-]|\\[/=]){1,65536})(?! \w)/dgi;
+/** Captures a token after `Bearer`, but not a word as in `Bearer token`. */
+const BEARER_TOKEN = /\bBearer (?![A-Za-z][a-z]{0,15}[.]?(?![\w.~+/=-]))((?:[\w.~+/=-]|\\[/=]){6,65536})/dg;
+/** Captures a login after `Basic`. In Base64 of printable text, every fourth character is between `I` and `f`. */
+const BASIC_LOGIN = /\bBasic (?![A-Z]?[a-z]+\b)((?:[I-Za-f](?:[A-Za-z\d+/=]|\\[/=]){3}){2,1024})(?![\w+/=-])/dg;
+const JSON_WEB_TOKEN = /(?<![\w-])eyJ[\w-]{8,65536}\.[\w.-]{3,65536}/g;
+/** Matches the tokens of GitHub, GitLab, Slack, Stripe, OpenAI, Google and AWS, which have known prefixes. */
+const PREFIXED_TOKEN =
+  /\b(?:(?:gh[pousr]_|github_pat_|glpat-|xox[abprs]-|[sr]k_live_|sk-(?=[\w-]{0,40}[A-Za-z\d]{20}))[\w-]{20,400}|AIza[\w-]{35}|A[KS]IA[A-Z\d]{16}\b)/g;
+/** Matches a password's hash in the format of crypt, as in an htpasswd file. Docker Compose doubles the dollar signs. */
+const PASSWORD_HASH = /\$\$?(?:2[abxy]|apr1|[56]|argon2id?)\$[\w$./=,+]{20,400}/g;
+/** Captures the secret part of a webhook's URL: Slack, Discord, Feishu, Teams, Telegram, Mattermost and Rocket.Chat. */
+const WEBHOOK_TOKEN =
+  /(?:hooks\.slack\.com\\?\/\w{1,20}\\?\/|discord(?:app)?\.com\\?\/api\\?\/webhooks\\?\/|\/bot\\?\/(?:v2\\?\/)?hook\\?\/|\.office(?:365)?\.com\\?\/webhook(?:b2)?\\?\/|api\.telegram\.org\\?\/bot(?=\d)|\/hooks\\?\/(?=[A-Za-z\d]{17}))((?:[\w@:/-]|\\\/){1,1000})/dg;
+/** Captures the signature that authorises a URL of Azure or AWS. */
+const URL_SIGNATURE = /[?&;](?:sig|X-Amz-Signature)\\?=([\w%+/=-]{8,1000})/dg;
+/** Matches the password in zkCli's `addauth digest app:pw1`. */
+const ADDAUTH_PASSWORD = /\baddauth {1,9}digest {1,9}[^\s:]{1,200}:(\S+)/dg;
 /** Captures the password in `dubbo%3A%2F%2Fapp%3Apw1%40host`. */
 const ENCODED_URL_PASSWORD = /%3A%2F%2F[\w.-]{0,200}%3A((?:(?!%2F|%3F)[\w%.*+~!-]){1,600})%40/dgi;
 
 /** Matches `--db-password` and what separates it from its argument, in a command or in a JSON or YAML list. */
 const SECRET_OPTION =
-  /(?<![\w.-])--[\w.-]{0,100}(?:password|secret|token|api-key)(?: {1,9}|["'],\s{0,200}|\r?\n {0,200}- )(?!["']?[-,}\]])/;
+  /(?<![\w.-])--(?:[\w.-]{0,100}(?:password|passwd|secret|token|(?:api|access|secret)-key|-pass)|pass|requirepass|masterauth)(?: {1,9}|["'],\s{0,200}|\r?\n {0,200}- )(?!["']?[-,}\]])/;
 const ARGUMENT = /"((?:[^"\\\n]|\\.){1,65536})"|'([^'\n]{1,65536})'|((?:[^\s"'\\<]|\\[^\s"n]){1,65536})/;
 const OPTION_ARGUMENT = new RegExp(`${SECRET_OPTION.source}(?:${ARGUMENT.source})`, 'dg');
+
+/** Each matches a client up to the short option that takes its password, such as `mysql -uroot -p`. */
+const CLIENT_OPTIONS = [
+  /(?:mysql|mariadb)\w{0,10}\b[^\n]{0,200}?[ "']-p(?![\s,]|["'](?:[\s,\]]|$))/,
+  /redis-cli\b[^\n]{0,200}?[ "']-a(?: |["'], ?)/,
+  /sshpass -p ?/,
+  /curl\b[^\n]{0,200}?[ "'](?:-u|--user)(?: |["'], ?)["']?[\w.@-]{1,200}:/,
+];
+const CLIENT_PASSWORD = new RegExp(
+  String.raw`\b(?:${CLIENT_OPTIONS.map(({ source }) => source).join('|')})(?:${ARGUMENT.source})`,
+  'dg',
+);
+
+/** Every secret that is recognised by its form, and not by a name, has one of these. */
+export const FORM_HINT =
+  /@|%40|bearer |basic |eyJ|hook|telegram|sig\\?=|\(\s{0,200}\\{0,2}'|identified|\$[a\d]|mysql|mariadb|redis-cli|curl|gh[pousr]_|_pat_|glpat-|xox|k_live_|sk-|AIza|A[KS]IA/;
 
 /** Most texts lack a pattern's hint, which is faster to search for. */
 const PATTERNS: readonly (readonly [hint: RegExp, pattern: RegExp])[] = [
@@ -44,40 +89,71 @@ const PATTERNS: readonly (readonly [hint: RegExp, pattern: RegExp])[] = [
   [/@/, PASSWORD_AFTER_EMAIL],
   [/@/, PASSWORD_WITH_SLASH],
   [/@/, URL_TOKEN],
-  [/[@%]:/, SHARDINGSPHERE_PASSWORD],
+  [/[@%]\\?:/, ANY_HOST_PASSWORD],
   [/PRIVATE KEY/, PRIVATE_KEY],
-  [/@[tuc/]/, DSN_PASSWORD],
+  [/@(?:tcp|unix|cloudsql|\/\w)/, DSN_PASSWORD],
   [/oracle/, ORACLE_PASSWORD],
   [/authorization/i, AUTHORIZATION],
   [/authorization/i, BARE_AUTHORIZATION],
-  [/requirepass|masterauth/, REDIS_PASSWORD],
+  [/authorization/i, NEARBY_AUTHORIZATION],
+  [/Bearer /, BEARER_TOKEN],
+  [/Basic /, BASIC_LOGIN],
+  [/eyJ/, JSON_WEB_TOKEN],
+  [/gh[pousr]_|_pat_|glpat-|xox|k_live_|sk-|AIza|A[KS]IA/, PREFIXED_TOKEN],
+  [/\$[a\d]/, PASSWORD_HASH],
+  [/hook|telegram/, WEBHOOK_TOKEN],
+  [/sig\\?=|-Signature/, URL_SIGNATURE],
+  [/addauth/, ADDAUTH_PASSWORD],
+  [/requirepass|masterauth|auth-pass/, REDIS_PASSWORD],
+  [/[ "']-[-pau]/, CLIENT_PASSWORD],
   [/%40/, ENCODED_URL_PASSWORD],
   [/--/, OPTION_ARGUMENT],
 ];
 
 /** Captures a dotted name, its last part and its value, in a line such as `spark.ssl.keyPassword  pw1`. */
-const SPACED_SETTING = /^((?:[\w-]{1,100}\.){1,20}([\w-]{1,100}))[ \t]{1,200}([^\s=:]\S*)[ \t]*$/dgm;
+const SPACED_SETTING = /^((?:[\w-]{1,100}\.){1,20}([\w-]{1,100}))[ \t]{1,200}([^\s=:]\S*)[ \t]*$/dmy;
 /** Captures the name and the value in `%3Fpassword%3Dpw1`. The value ends where a nested URL's parameters begin. */
 const ENCODED_PARAMETER = /(?:%3F|%26)([\w.-]{1,200})%3D((?:(?!%26|%3F[\w.-]{1,200}%3D)[\w%.*+~!-]){1,65536})/dgi;
 
 /** The secret is the last group that took part in the match, or else the whole match. */
-function toSpan({ index, indices, 0: whole }: RegExpExecArray): SecretSpan {
-  const [start, end] = indices?.findLast(Boolean) ?? [index, index + whole.trimEnd().length];
-  return { start, end };
+function toSpan(text: string, { index, indices, 0: whole }: RegExpExecArray): SecretSpan {
+  const [start, end] = indices?.findLast(Boolean) ?? [index, index + whole.length];
+  return { start, end: start + text.slice(start, end).trimEnd().length };
 }
 
-export const findMatches = (text: string, pattern: RegExp): SecretSpan[] => Array.from(text.matchAll(pattern), toSpan);
+export const findMatches = (text: string, pattern: RegExp): SecretSpan[] =>
+  Array.from(text.matchAll(pattern), (match) => toSpan(text, match));
 
-export function* findInlineSecrets(text: string, isSecret: SecretTest): Generator<FoundSecret> {
-  for (const [hint, pattern] of PATTERNS) if (hint.test(text)) yield* findMatches(text, pattern);
+function* findInUserLists(text: string): Generator<SecretSpan> {
+  let end = 0;
+  for (const { index, 0: lead } of text.matchAll(USER_LIST)) {
+    for (let at = index + lead.length; at >= end; ) {
+      LISTED_PASSWORD.lastIndex = at;
+      const match = LISTED_PASSWORD.exec(text);
+      if (match === null) break;
 
-  for (const match of text.matchAll(SPACED_SETTING)) {
-    const [, name = '', lastPart = ''] = match;
-    if (isSecret(lastPart)) yield { ...toSpan(match), name };
+      at = end = LISTED_PASSWORD.lastIndex;
+      yield toSpan(text, match);
+    }
   }
+}
 
-  for (const match of text.matchAll(ENCODED_PARAMETER)) {
+export function* findInSpacedLines(text: string, names: readonly HintedName[], isSecret: SecretTest): Generator<FoundSecret> {
+  for (const { nameStart } of names) {
+    const match = matchAt(SPACED_SETTING, text, nameStart);
+    const [, name = '', lastPart = ''] = match ?? [];
+    if (match !== null && isSecret(lastPart)) yield { ...toSpan(text, match), name };
+  }
+}
+
+export function* findInlineSecrets(text: string, names: readonly HintedName[], isSecret: SecretTest): Generator<FoundSecret> {
+  for (const [hint, pattern] of PATTERNS) if (hint.test(text)) yield* findMatches(text, pattern);
+  if (text.includes('@')) yield* findInUserLists(text);
+  yield* findInSql(text);
+  yield* findInSpacedLines(text, names, isSecret);
+
+  for (const match of text.includes('%3') ? text.matchAll(ENCODED_PARAMETER) : []) {
     const [, name = ''] = match;
-    if (isSecret(name)) yield { ...toSpan(match), name };
+    if (isSecret(name)) yield { ...toSpan(text, match), name };
   }
 }

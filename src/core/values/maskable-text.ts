@@ -1,6 +1,7 @@
 /** Cuts parts out of a text whose secrets were found in the whole. A part alone may lack the name that identifies one. */
 
-import { findMaskedSpans, isBooleanText } from './masks.ts';
+import { findMaskedSpans } from './masks.ts';
+import { isNeverSecret } from './readable-settings.ts';
 import { replaceSpans, type SecretSpan } from './secrets.ts';
 
 export interface MaskableText {
@@ -12,7 +13,7 @@ export interface MaskableText {
 /** Returns the mask of a znode whose whole value is a secret. */
 export function findWholeValueSpans(text: string): SecretSpan[] {
   const end = text.trimEnd().length;
-  return end === 0 || isBooleanText(text) ? [] : [{ start: 0, end }];
+  return end === 0 || isNeverSecret(text) ? [] : [{ start: 0, end }];
 }
 
 export interface MaskedZnode {

@@ -3,36 +3,17 @@
  * next setting. Text that leaves the window gets the more generous redaction of secrets.ts. The time must stay linear.
  */
 
+import { createKeyContextReader } from './key-context.ts';
+import { isIdentifierKey } from './key-identifiers.ts';
+import { findValueEnd, matchEnd } from './named-values.ts';
 import { CONTINUED_LINE } from './properties-secrets.ts';
-import {
-  findSecretSpans,
-  findValueEnd,
-  isSecretName,
-  matchEnd,
-  mergeSpans,
-  replaceSpans,
-  type SecretSpan,
-} from './secrets.ts';
+import { DESCRIPTIVE_NAME, isBooleanText, isExemptName, isNeverSecret, isReadableValue } from './readable-settings.ts';
+import { findSecretSpans, isSecretName, mergeSpans, replaceSpans, type SecretSpan } from './secrets.ts';
 import type { FoundSecret } from './secret-spans.ts';
 import { detectTextKind, type TextValueKind } from './text-kind.ts';
 
-/** A name such as `token-uri` or `tokenTtl` describes a secret, but does not hold it. */
-const DESCRIPTIVE_NAME =
-  /(?:[\W_](?:ttl|ur[il]|timeout|service)|Ttl|Ur[il]|Timeout|Service|TTL|UR[IL]|TIMEOUT|SERVICE)$/;
-/** Matches the words of a name such as `jwt.tokenHead`, whose scalar is a property of a secret. */
-const PROPERTY_WORDS = / (?:head|prefix|type|name|(?:de)?serializer)$/;
-/** Matches the words of a name such as `token.expireTime`, whose number is a property of a secret. `one-time` is not. */
-const QUANTITY_WORDS = / (?:(?:expir\w+|valid\w*|refresh|life) time|seconds|count|length|size)$/;
-/** In a map such as `api-keys` or `tokensByName`, any name may be that of a secret's owner. */
-const MAP_WORD = /(?:keys|passwords|secrets|tokens|credentials|\bby) /;
-/** After these words, a text such as that of `password.name` may be the password itself. */
-const PASSWORD_WORD = /pass|pw|secret|密/;
-const BELOW_SECRETS = /(?:^|[._])secrets[._]/i;
-const BOOLEAN = /^(?:true|false)$/i;
-/** Matches a number, or a duration such as `30m`. */
-const QUANTITY = /^-?\d+(?:\.\d+)?(?:ms|[smhd])?$/;
-/** Matches a map, a list, or a text of several lines. */
-const NOT_ONE_SCALAR = /^[[{]|\n/;
+export { isBooleanText };
+
 /**
  * Matches the text in triple, double, single or escaped quotes, or in a CDATA section, if the value ends with it. A shell
  * writes a single quote within single quotes as `'\''` or `'"'"'`.
@@ -60,6 +41,11 @@ const BLOCK_HEADER = /[|>][+-]?\r?\n +|\s*/y;
 /** Matches the start of a ClickHouse table's metadata, whose keys are columns. */
 const CLICKHOUSE_METADATA = /^metadata format version: \d+\ndate column: /m;
 const CLICKHOUSE_KEY = /\n(?:primary|partition|sorting) $/;
+const BARE_KEY = /(?:^|\.)key$/;
+/** Matches a value of one line that is no map or list. */
+const IDENTIFIER = /^[^[{\n][^\n]{0,400}$/;
+/** Matches the text after a word in prose such as `AUTH <PASSWORD> before`, which no end tag follows. */
+const PROSE_AFTER_TAG = /\s(?:[^<]{0,1000}\n#|[^<]{0,65536}<(?![/!]))/y;
 /** Matches an object or a list, but not a password such as `{cipher}abc`. */
 const CONTAINER = /^(?:\{\s*\\?["']?[\p{L}\w.-]+\\?["']?\s*:[^]*\}|\[\s*(?:\\?["'{]|[^,\]]*,)[^]*\])$/u;
 const CONTAINED_VALUE =
@@ -67,39 +53,9 @@ const CONTAINED_VALUE =
 /** Matches what may follow a secret on its line: another pair, or a comment. */
 const POSSIBLE_END = /\s(?:[\w.-]{1,200} ?=|[;#]|\/\/)|[;&,][\w.-]{2,200}=/;
 
-/** In `db.password.order-service` and `DB_PASSWORD_ORDER_SERVICE`, the service only says whose password it is. */
-const namesOwner = (name: string): boolean =>
-  [/\.[^.]+service$/i, /[._][^._]+[._]?service$/i].some((owner) =>
-    isSecretName(name.slice(0, Math.max(0, name.search(owner)))),
-  );
-
-/** Turns `jwt.tokenHead` and `JWT_TOKEN_HEAD` into `jwt token head`. */
-const toWords = (name: string): string =>
-  name
-    .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
-    .replace(/[^\p{L}\p{N}]+/gu, ' ')
-    .toLowerCase();
-
-/** Everything below `secrets` is one, even a URL. */
-const isDescriptive = (name: string): boolean =>
-  DESCRIPTIVE_NAME.test(name) && !namesOwner(name) && !BELOW_SECRETS.test(name);
-
-/** `true` and `false` are no secrets under any name. */
-export const isBooleanText = (text: string): boolean => BOOLEAN.test(text.trim());
-
-/** Other numbers stay masked, because `123456` is a common password. */
-function isReadableValue(value: string, name: string | undefined): boolean {
-  if (isBooleanText(value)) return true;
-  if (name === undefined || NOT_ONE_SCALAR.test(value)) return false;
-
-  const words = toWords(name);
-  if (MAP_WORD.test(words)) return false;
-  return QUANTITY_WORDS.test(words) ? QUANTITY.test(value) : PROPERTY_WORDS.test(words) && !PASSWORD_WORD.test(words);
-}
-
-/** Whether the window masks the whole value of a setting or a path. */
+/** Whether the window masks the whole value of a setting. For a znode, use znode-secrets.ts. */
 export const isMaskedName = (name: string): boolean =>
-  name.split('/').some((part) => !isDescriptive(part) && isSecretName(part));
+  isSecretName(name) && name.split('/').some((part) => isSecretName(part) && !isExemptName(part));
 
 function findContainerEnd(text: string, start: number): number {
   let depth = 0;
@@ -151,6 +107,7 @@ function locateValue(text: string, kind: TextValueKind, nameStart: number, start
   const enclosed =
     findEnclosedText(ENCLOSED, text, start) ??
     (VARIABLE_LEAD.test(lead) ? findEnclosedText(ENCLOSED_LINES, text, start) : undefined);
+  if (text[start - 1] === '>' && kind !== 'xml' && startsWith(PROSE_AFTER_TAG)) return { start, end: start };
   if (text[start - 1] === '>' && !(enclosed && text[start] === '<')) return coverMore();
   if (enclosed) return enclosed;
 
@@ -177,16 +134,25 @@ export function findMaskedSpans(text: string, path = ''): SecretSpan[] {
   function locate(name: string, nameStart: number, valueStart: number): SecretSpan | null {
     const isTableKey = name === 'key' && CLICKHOUSE_KEY.test(text.slice(Math.max(0, nameStart - 20), nameStart));
     if (isTableKey && (isTableMetadata ??= CLICKHOUSE_METADATA.test(text))) return null;
-    const isDoubtful = DESCRIPTIVE_NAME.test(name);
+    const isDoubtful = DESCRIPTIVE_NAME.test(name) && isMaskedName(name);
     if (isDoubtful && nameStart < (doubtful.at(-1)?.end ?? 0)) return null;
     const { start, end } = locateValue(text, (kind ??= detectTextKind(text)), nameStart, valueStart);
     const span = { start, end: start + text.slice(start, end).trimEnd().length };
-    if (isDoubtful && span.end > start && !isBooleanText(text.slice(start, span.end))) doubtful.push(span);
+    if (isDoubtful && span.end > start && !isNeverSecret(text.slice(start, span.end))) doubtful.push(span);
     return isDoubtful ? null : span;
   }
-  const isReadable = ({ start, end, name }: FoundSecret): boolean => isReadableValue(text.slice(start, end), name);
 
-  const spans = findSecretSpans(text, path, { locate, isExempt: isDescriptive, isReadable });
+  const readKeyContext = createKeyContextReader(text);
+  function isReadable({ start, end, name }: FoundSecret): boolean {
+    const value = text.slice(start, end);
+    if (isReadableValue(value, name)) return true;
+
+    const isKey = name !== undefined && BARE_KEY.test(name) && !isSecretName(name.replace(BARE_KEY, ''));
+    const context = isKey && IDENTIFIER.test(value) ? readKeyContext(start, end) : null;
+    return context !== null && isIdentifierKey(value, context);
+  }
+
+  const spans = findSecretSpans(text, path, { locate, isExempt: isExemptName, isReadable });
   return mergeSpans([...spans, ...doubtful]);
 }
 

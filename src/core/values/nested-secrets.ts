@@ -3,12 +3,15 @@
  * secret name, and those in a pair of `name` and `value` fields. The time must stay linear.
  */
 
+import { CONTINUED_LINE } from './properties-secrets.ts';
 import {
   joinNames,
   locateScalar,
+  matchAt,
   MAX_NAME_LENGTH,
   trimSpan,
   type FoundSecret,
+  type HintedName,
   type SecretSpan,
   type SecretTest,
 } from './secret-spans.ts';
@@ -17,28 +20,38 @@ import { findInYaml } from './yaml-secrets.ts';
 /** Matches a further line of a YAML item, such as `type: string` or a comment. */
 const OTHER_YAML_FIELD = /[ \t]{0,200}\r?\n {0,200}(?:#|(?!(?:name|key|value):)\w{1,50}: \S).{0,1000}(?!.)/;
 const OTHER_JSON_FIELD = /\s{0,200}"(?!(?:name|key|value)")\w{1,50}": ?(?:"(?:[^"\\\n]|\\.){0,1000}"|[\w.-]{1,50}),/;
-/** Matches `name: X` with a following `value:`, as in Kubernetes, and the same in JSON. Other fields may lie between. */
+/** Captures the field that precedes the `X` in `name: X`. */
+const AFTER_NAME_FIELD = /(?<=("?\b(?:name|key)"?: {0,9}["']?))/iy;
+const AFTER_NAME_PROPERTY = /(?<=(?:name|key) ?[=:][ \t]{0,9})/y;
+/** Matches the `X` of `name: X` with a following `value:`, as in Kubernetes, and the same in JSON. Other fields may lie between. */
 const NAME_AND_VALUE = new RegExp(
-  String.raw`\b(?:name|key)"?: {0,9}["']?([\p{L}\w.-]{1,200})["']?(?:,| +#.{0,200}(?!.))?` +
+  String.raw`([\p{L}\w.-]{1,200})["']?(?:,| +#.{0,200}(?!.))?` +
     `(?:${OTHER_YAML_FIELD.source}|${OTHER_JSON_FIELD.source}){0,8}` +
     String.raw`\s{0,200}"?value"?: {0,9}(?:([\w.-]+)(?=,\s*"|\s*\})|)`,
-  'dgiu',
+  'diuy',
 );
-/** Most texts have no `value` field, and this is much faster to search for than a pair. */
-const VALUE_FIELD_HINT = /value"?:/i;
+/** Captures what precedes `name`, `key` or `value` in the key of a property, that word, and the property's value. */
+const PAIRED_PROPERTY = new RegExp(
+  String.raw`^[ \t#]{0,200}((?:[^\s=:]{1,200}\.)?)(name|key|value)(?: ?=|(?<=\.\w+):)(${CONTINUED_LINE.source})`,
+  'gm',
+);
 /** Captures the indentation and the lines of a YAML block. */
 const BLOCK = /[|>][+-]?\d?(?: +#.{0,200})?\r?\n( +)(\S.*(?:(?:\r?\n){1,9}\1.*){0,10000})/dy;
 /** Matches `export X=` or `set X=` in a shell, and `x[0]=` in properties. `x[a]=` before several words may be a log message. */
 const ASSIGNMENT =
   /^(?:(?:export|set) +(\w+)=(?=[^\s"'])|([\p{L}\w.-]{1,200})\[(?=\d|\S+$)[\w.[\]-]{1,200} ?= *(?=\S)).+/gmu;
+/** These are much faster to search for than the patterns that need them. */
+const ASSIGNMENT_HINT = /export |set |\][\w.-]{0,200} ?=/;
+const INI_SECTION_HINT = /\][ \t]{0,200}(?:[#;]|$)/m;
+const PROPERTY_PAIR_HINT = /value ?=|\.value:/;
 const XML_TOKEN =
   /<!\[CDATA\[([^]*?)(?:\]\]>|$)|<!--[^<]*?(?:-->|(?=<)|$)|<(\/?)([\p{L}\w:.-]{1,200})(?=[\s/>])((?:"[^"<]*"|'[^'<]*'|[^<>"']){0,65536})>|[^<]+/dgu;
 const XML_NAME = /\s(?:name|key) ?= ?["']([^"']*)/;
 const XML_VALUE = /\svalue=(["'])(.*?)\1/ds;
 const XML_NAME_TAG = /(?:^|-)(?:name|key)$/;
 const XML_VALUE_TAG = /(?:^|-)value$/;
-/** Matches the start of a `value` field, or a `name` field with its value. */
-const VALUE_OR_NAME = /\bvalue"?: {0,9}|"?\b(?:name|key)"?: {0,9}["']?([\p{L}\w.-]{1,200})/giu;
+/** Matches the start of a `value` field, or of a `name` field with a value. */
+const VALUE_OR_NAME = /\b(?:(value)"?: {0,9}|(?:name|key)"?: {0,9}["']?[\w.\u0080-\uffff-])/gi;
 /** Matches the header of a YAML block, with the indentation of its first line. */
 const BLOCK_HEADER = /^[|>][+-]?\r?\n +/;
 /** Matches `[secrets]`, and TOML's `[[secrets]]`. */
@@ -125,11 +138,13 @@ function locateBlockOrScalar(text: string, at: number): SecretSpan {
   return lines ? trimSpan(text, ...lines) : locateScalar(text, at);
 }
 
-function* findValuesAfterNames(text: string, isSecret: SecretTest): Generator<FoundSecret> {
+function* findValuesAfterNames(text: string, labels: readonly HintedName[]): Generator<FoundSecret> {
   let covered = 0;
-  for (const { index, indices, 0: lead, 1: name = '' } of text.matchAll(NAME_AND_VALUE)) {
-    if (index < covered || !isSecret(name)) continue;
+  for (const { name, nameStart } of labels) {
+    const match = nameStart < covered ? null : matchAt(NAME_AND_VALUE, text, nameStart);
+    if (match === null) continue;
 
+    const { index, indices, 0: lead } = match;
     const literal = indices?.[2];
     const span = literal ? { start: literal[0], end: literal[1] } : locateBlockOrScalar(text, index + lead.length);
     covered = span.end;
@@ -138,14 +153,16 @@ function* findValuesAfterNames(text: string, isSecret: SecretTest): Generator<Fo
   }
 }
 
-function* findValuesBeforeNames(text: string, isSecret: SecretTest): Generator<FoundSecret> {
-  let valueStart: number | undefined;
-  for (const { index, 0: field, 1: name } of text.matchAll(VALUE_OR_NAME)) {
-    if (name !== undefined && valueStart !== undefined && isSecret(name)) {
-      const span = locateOnlyValue(text.slice(valueStart, index));
-      if (span) yield { start: valueStart + span.start, end: valueStart + span.end, name };
-    }
-    valueStart = name === undefined ? index + field.length : undefined;
+function* findValuesBeforeNames(text: string, labels: readonly HintedName[]): Generator<FoundSecret> {
+  let searched = 0;
+  for (const { name, nameStart } of labels) {
+    const fieldStart = nameStart - (matchAt(AFTER_NAME_FIELD, text, nameStart)?.[1]?.length ?? 0);
+    const previous = [...text.slice(searched, fieldStart).matchAll(VALUE_OR_NAME)].at(-1);
+    const valueStart = previous?.[1] === undefined ? null : searched + previous.index + previous[0].length;
+    searched = nameStart;
+
+    const span = valueStart === null ? null : locateOnlyValue(text.slice(valueStart, fieldStart));
+    if (valueStart !== null && span !== null) yield { start: valueStart + span.start, end: valueStart + span.end, name };
   }
 }
 
@@ -190,14 +207,53 @@ function* findInIniSections(text: string, isSecret: SecretTest): Generator<Found
   }
 }
 
-/** The ranges are not sorted, and may overlap. */
-export function findNestedSecrets(text: string, isSecret: SecretTest): FoundSecret[] {
-  const mayHavePairs = VALUE_FIELD_HINT.test(text);
-  return [
-    ...(/^\s*</.test(text) ? findInXml(text, isSecret) : findInYaml(text, isSecret)),
-    ...(mayHavePairs ? findValuesAfterNames(text, isSecret) : []),
-    ...(mayHavePairs ? findValuesBeforeNames(text, isSecret) : []),
-    ...findInAssignments(text, isSecret),
-    ...findInIniSections(text, isSecret),
-  ].filter(({ start, end }) => end > start);
+/** Pairs `env[0].name=DB_PASSWORD` with `env[0].value=`, wherever these lines are. */
+function* findInPropertyPairs(text: string, isSecret: SecretTest): Generator<FoundSecret> {
+  const fields = [...text.matchAll(PAIRED_PROPERTY)];
+  const names = new Map<string, string>();
+  for (const { 1: prefix = '', 2: field, 3: value = '' } of fields) {
+    const name = value.trim().slice(0, MAX_NAME_LENGTH);
+    if (field !== 'value' && isSecret(name)) names.set(prefix, name);
+  }
+
+  for (const { index, 0: line, 1: prefix = '', 2: field, 3: value = '' } of fields) {
+    const name = field === 'value' ? names.get(prefix) : undefined;
+    if (name !== undefined) yield { ...trimSpan(text, index + line.length - value.length, index + line.length), name };
+  }
+}
+
+const isXml = (text: string): boolean => /^\s*</.test(text);
+
+/** Finds the values whose name is in an attribute or in another field. */
+export function* findIndirectValues(
+  text: string,
+  names: readonly HintedName[],
+  isSecret: SecretTest,
+): Generator<FoundSecret> {
+  if (isXml(text)) yield* findInXml(text, isSecret);
+
+  const follows = (field: RegExp) => ({ name, nameStart }: HintedName) => matchAt(field, text, nameStart) !== null && isSecret(name);
+  if (names.some(follows(AFTER_NAME_PROPERTY)) && PROPERTY_PAIR_HINT.test(text)) yield* findInPropertyPairs(text, isSecret);
+
+  const labels = names.filter(follows(AFTER_NAME_FIELD));
+  yield* findValuesAfterNames(text, labels);
+  yield* findValuesBeforeNames(text, labels);
+}
+
+/**
+ * The ranges are not sorted, and may overlap or be empty.
+ *
+ * @param names All words of the text that suggest a secret.
+ */
+export function* findNestedSecrets(
+  text: string,
+  names: readonly HintedName[],
+  isSecret: SecretTest,
+): Generator<FoundSecret> {
+  if (names.length === 0) return;
+
+  if (!isXml(text)) yield* findInYaml(text, isSecret);
+  yield* findIndirectValues(text, names, isSecret);
+  if (ASSIGNMENT_HINT.test(text)) yield* findInAssignments(text, isSecret);
+  if (INI_SECTION_HINT.test(text)) yield* findInIniSections(text, isSecret);
 }

@@ -10,6 +10,12 @@ export interface FoundSecret extends SecretSpan {
   readonly name?: string | undefined;
 }
 
+/** A word of the text that may be the name of a secret. The slower searches start only at these. */
+export interface HintedName {
+  readonly name: string;
+  readonly nameStart: number;
+}
+
 /** Whether a setting is a secret. `parent` is the dotted name of the secret that encloses it, if there is one. */
 export type SecretTest = (name: string, parent?: string) => boolean;
 
@@ -29,4 +35,21 @@ export function locateScalar(text: string, at: number): SecretSpan {
   SCALAR.lastIndex = at;
   const [start, end] = SCALAR.exec(text)?.indices?.findLast(Boolean) ?? [at, at];
   return trimSpan(text, start, end);
+}
+
+/** Returns a test of hinted names that judges each name once, because a text repeats them. */
+export function memoizeByName(test: (name: string) => boolean): (hinted: HintedName) => boolean {
+  const results = new Map<string, boolean>();
+
+  return ({ name }) => {
+    const result = results.get(name) ?? test(name);
+    results.set(name, result);
+    return result;
+  };
+}
+
+/** Returns the match of a sticky pattern at a position. */
+export function matchAt(pattern: RegExp, text: string, position: number): RegExpExecArray | null {
+  pattern.lastIndex = position;
+  return pattern.exec(text);
 }

@@ -3,75 +3,24 @@
  * masks.ts narrows that for the window. Detection must take linear time.
  */
 
-import { findInlineSecrets, findMatches } from './inline-secrets.ts';
-import { ADDAUTH_PASSWORD, createLoginTest, LOGIN_HINT } from './logins.ts';
+import { FORM_HINT, findInlineSecrets } from './inline-secrets.ts';
+import { findLogins } from './login-secrets.ts';
+import { findValueEnd, listHintedNames, listNamedValues, NAME_HINT, type NamedValue } from './named-values.ts';
 import { findNestedSecrets } from './nested-secrets.ts';
+import { findPathSecret, LIST_ITEM_VALUE } from './path-secrets.ts';
 import { findInPropertiesFile } from './properties-secrets.ts';
 import { isPropertiesName } from './properties-text.ts';
-import type { FoundSecret, SecretSpan } from './secret-spans.ts';
+import { isSecretName } from './secret-names.ts';
+import { memoizeByName, type FoundSecret, type SecretSpan } from './secret-spans.ts';
+import { findInYaml } from './yaml-secrets.ts';
 
+export { isSecretName };
 export type { SecretSpan };
 
 export const SECRET_MASK = '••••••';
 
 /** Counts the masks in a text, including those that JSON or a properties file has escaped. */
 export const countSecretMasks = (text: string): number => text.match(/(?:•|\\u2022){6}/g)?.length ?? 0;
-
-/** Matches words that indicate a secret, also as the suffix of a longer word such as `dbpassword` or `keystorepass`. */
-const SECRET_NAME_PATTERN =
-  /(passwords?|passwd|pwd|^psw|passphrase|secrets?|tokens?|credentials?|(api|private|access|secret|encryption|signing)key|^(db|key|admin|root|\w{0,8}store|require)?pass|^pw|密码|密钥)\d{0,3}$/;
-
-/**
- * Whether a name, or any segment of a path, indicates a secret value. `key` counts only as the last word, as in
- * `signing.key`.
- */
-export function isSecretName(name: string): boolean {
-  if (!SECRET_HINT.test(name)) return false;
-
-  return name.split('/').some((part) => {
-    const words = part
-      .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
-      .toLowerCase()
-      .split(/[^\p{L}\p{N}]+/u)
-      .filter((word) => word !== '');
-    return words.some((word) => SECRET_NAME_PATTERN.test(word)) || words.at(-1) === 'key' || words.at(-1) === 'keys';
-  });
-}
-
-/** Matches the colon of JSON whose value begins on the next line. */
-const COLON_BEFORE_NEXT_LINE = /"\s{0,200}: ?\r?\n\s{0,200}(?=[[{]|"(?![^"\n]{0,200}":))/;
-/** Matches `=`, `": `, `\":` inside a string, or `]=` after a key in brackets. */
-const SEPARATOR = /\]?\\?["']?[ \t]{0,200}[=:：][ \t]{0,200}/;
-/** Matches what follows the name in `<a>`, `a</name><value>` and `"a" value=`. */
-const XML_SEPARATOR = String.raw`<\/name>\s{0,200}<value>|" value=|(?<=<\1)>`;
-/** Captures a name, and matches the syntax before its value. */
-const NAME_BEFORE_VALUE = new RegExp(
-  String.raw`(?<![\p{L}\w.-])([\p{L}\w.-]{1,200})(?:${XML_SEPARATOR}|\\u003d|${COLON_BEFORE_NEXT_LINE.source}|${SEPARATOR.source})`,
-  'gu',
-);
-const QUOTED =
-  /("""|''')(?:(?!\1)[^]){0,65536}\1|"(?:[^"\\\n]|\\.){0,65536}"?|'[^'\n]*(?:(?:'\\''|'"'"')[^'\n]*){0,100}'?|\\"[^"\n]*"?|\[[^\]]*\]?|\{\s*"[^}]*\}?/y;
-const IN_ELEMENT = /\s*(?:<!\[CDATA\[.*|[^<\s][^<]*)/y;
-const REST_OF_LINE = /\S.*/y;
-const WORD = /(?:\{\w+\})?[^\s,;}"]+/y;
-
-export function matchEnd(pattern: RegExp, text: string, start: number): number | null {
-  pattern.lastIndex = start;
-  return pattern.test(text) ? pattern.lastIndex : null;
-}
-
-/**
- * Returns the index at which the value of a `name=value` pair ends. If the name is at the start of a line, as in
- * properties files and YAML, the value may contain spaces.
- */
-export function findValueEnd(text: string, nameStart: number, start: number): number | null {
-  if (text[start - 1] === '>') return matchEnd(IN_ELEMENT, text, start);
-  let margin = nameStart;
-  while (text[margin - 1] === ' ' || text[margin - 1] === '\t') margin--;
-  if (margin > 0 && text[margin - 1] !== '\n') return matchEnd(QUOTED, text, start) ?? matchEnd(WORD, text, start);
-  const yamlBlock = new RegExp(`[|>][+-]?(?:\\r?\\n {${nameStart - margin + 1}}.*){1,10000}`, 'y');
-  return matchEnd(QUOTED, text, start) ?? matchEnd(yamlBlock, text, start) ?? matchEnd(REST_OF_LINE, text, start);
-}
 
 /** What the window's masks do differently from redaction. */
 export interface MaskRules {
@@ -83,50 +32,87 @@ export interface MaskRules {
   readonly isReadable: (found: FoundSecret) => boolean;
 }
 
+/** A text without any of these has no secret that it shows by itself, so most texts need no further scan. */
+const SECRET_HINT = new RegExp(`${NAME_HINT.source}|${FORM_HINT.source}`, 'i');
+
+export const mayContainSecret = (text: string): boolean => SECRET_HINT.test(text);
+
 /**
  * Returns the ranges of the secrets in a text, sorted and without overlaps. Without `rules`, they are for redaction.
  *
  * @param path The name or the path of the znode, if the text is its value.
  */
 export function findSecretSpans(text: string, path = '', rules?: MaskRules): SecretSpan[] {
-  const logins = LOGIN_HINT.test(text)
-    ? [...findNamedValues(text, createLoginTest(text), rules), ...findMatches(text, ADDAUTH_PASSWORD)]
-    : [];
-  if (!SECRET_HINT.test(text)) return mergeSpans(logins);
+  const isHidden = (found: FoundSecret): boolean => found.end > found.start && !rules?.isReadable(found);
+  const byPath = path === '' ? null : findPathSecret(text, path);
+  const spans = byPath !== null && isHidden(byPath) ? [byPath] : [];
+  if (!mayContainSecret(text)) return spans;
 
   const isSecret = (name: string, parent?: string): boolean =>
     parent === undefined ? isSecretName(name) && !rules?.isExempt(name) : !rules?.isExempt(`${parent}.${name}`);
-  const named = findNamedValues(text, (name) => isSecret(name), rules);
-  const properties = isPropertiesName(path) ? findInPropertiesFile(text, isSecret) : [];
-  const others = [...findNestedSecrets(text, isSecret), ...properties, ...findInlineSecrets(text, isSecret)]
-    .filter((found) => found.end > found.start && !rules?.isReadable(found))
-    .map(({ start, end }) => ({ start, end }));
+  const locate = ({ name, nameStart, start }: NamedValue): SecretSpan | null =>
+    rules ? rules.locate(name, nameStart, start) : { start, end: findValueEnd(text, nameStart, start) ?? start };
 
-  return mergeSpans([...named, ...others, ...logins]);
+  const hinted = listHintedNames(text);
+  const secretNames = hinted.filter(memoizeByName(isSecretName));
+  const named = listNamedValues(text, secretNames.filter(memoizeByName(isSecret)));
+  const isProperties = isPropertiesName(path);
+  const others = [
+    ...findNestedSecrets(text, secretNames, isSecret),
+    ...(isProperties && secretNames.length > 0 ? findInPropertiesFile(text, isSecret) : []),
+    ...findInlineSecrets(text, secretNames, isSecret),
+    ...findLogins(text, hinted, isProperties, locate),
+    ...findKubernetesData(text, locate),
+  ];
+
+  return mergeSpans([
+    ...spans,
+    ...locateNamedValues(named, locate, rules),
+    ...others.filter(isHidden).map(({ start, end }) => ({ start, end })),
+  ]);
 }
 
-/** Finds the values that directly follow a name which `isWanted` accepts. */
-function findNamedValues(
-  text: string,
-  isWanted: (name: string, nameStart: number, valueStart: number) => boolean,
-  rules: MaskRules | undefined,
+function locateNamedValues(
+  names: readonly NamedValue[],
+  locate: (named: NamedValue) => SecretSpan | null,
+  rules?: MaskRules,
 ): SecretSpan[] {
   const spans: SecretSpan[] = [];
   let readableEnd = 0;
 
-  for (const { index, 0: lead, 1: name = '' } of text.matchAll(NAME_BEFORE_VALUE)) {
-    const start = index + lead.length;
-    if (index < (spans.at(-1)?.end ?? 0) || !isWanted(name, index, start)) continue;
-
-    const span = rules ? rules.locate(name, index, start) : { start, end: findValueEnd(text, index, start) ?? start };
+  for (const named of names) {
+    const span = named.nameStart < (spans.at(-1)?.end ?? 0) ? null : locate(named);
     if (span === null || span.end <= span.start) continue;
 
     // A readable value is searched for secrets. Nothing in it is exempt again, which keeps the time linear.
-    if (index >= readableEnd && rules?.isReadable({ ...span, name })) readableEnd = span.end;
+    if (named.start >= readableEnd && rules?.isReadable({ ...span, name: named.name })) readableEnd = span.end;
     else spans.push(span);
   }
 
   return spans;
+}
+
+const SECRET_KIND = /kind"?: *["']?Secret\b/;
+const isDataField = (name: string): boolean => name === 'data' || name === 'stringData';
+
+/** Everything in the data of a Kubernetes Secret is one, whatever its name. */
+function* findKubernetesData(text: string, locate: (named: NamedValue) => SecretSpan | null): Generator<SecretSpan> {
+  if (!SECRET_KIND.test(text)) return;
+
+  let offset = 0;
+  for (const document of text.split(/^(?=---)/m)) {
+    if (SECRET_KIND.test(document)) {
+      const inBraces = listNamedValues(document, listHintedNames(document, /data/))
+        .filter(({ name }) => isDataField(name))
+        .map(({ name, nameStart, start }) => ({ name, nameStart: offset + nameStart, start: offset + start }));
+      yield* locateNamedValues(inBraces, locate);
+
+      const isSecret = (name: string, parent?: string): boolean => parent !== undefined || isDataField(name);
+      for (const { start, end } of findInYaml(document, isSecret, /data/))
+        yield { start: offset + start, end: offset + end };
+    }
+    offset += document.length;
+  }
 }
 
 export function mergeSpans(unsorted: SecretSpan[]): SecretSpan[] {
@@ -138,12 +124,6 @@ export function mergeSpans(unsorted: SecretSpan[]): SecretSpan[] {
   }
   return spans;
 }
-
-/**
- * A fast pre-check for words such as `pass` or `token`. A text without any of them has no detectable secret, so most
- * texts need no further scan.
- */
-const SECRET_HINT = /pass|ps?w|secret|token|credential|key|密|@|%40|authorization|masterauth/i;
 
 /** Whether a znode appears to hold a secret, judging by its name or its data. */
 export const nodeContainsSecret = (name: string, text: string): boolean =>
@@ -164,7 +144,7 @@ export const maskSecretsInText = (text: string, path = ''): string => replaceSpa
 
 /** Masks the secrets in the value of the znode at `path`. The lines keep their positions, also within a secret. */
 export function maskSecretsInLines(path: string, lines: readonly string[]): string[] {
-  if (isSecretName(path)) return lines.map(() => SECRET_MASK);
+  if (isSecretName(path) || LIST_ITEM_VALUE.test(path)) return lines.map(() => SECRET_MASK);
   const text = lines.join('\n');
   return replaceSpans(text, findSecretSpans(text, path), (secret) => secret.replace(/[^\n]+/g, SECRET_MASK)).split(
     '\n',

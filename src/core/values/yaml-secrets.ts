@@ -1,11 +1,16 @@
 /** Finds the secrets below a secret name in YAML. It reads lines instead of parsing, because the text may be broken. */
 
+import { SECRET_NAME_HINT } from './secret-names.ts';
 import { joinNames, locateScalar, trimSpan, type FoundSecret, type SecretTest } from './secret-spans.ts';
 
 /** Captures the indentation with any dashes and comment sign, the name if there is one, and the first character after. */
 const YAML_LINE = /^( *(?:#+ *)?(?:- +){0,9})(?:(["']?)([\p{L}\w./ -]{1,200})\2:(?: +|$))?(?=(.?))/gmu;
 /** Matches the line of a name whose value is only an anchor, a tag or a comment, so that its children follow. */
 const NO_VALUE = /(?:[&!]\S* *){0,2}(?:#|$)/my;
+const REST_OF_LINE = /.*/y;
+/** Matches the name of a setting that is commonly beside a password, and is never its old value. */
+const NEIGHBOUR_NAME =
+  /(?:host|port|ur[il]|address|user(?:name)?|type|driver|class-?name|database|protocol|algorithm|enabled?|timeout|pool|size|location|path|mode)$/i;
 const COMMENT_SIGN = /#+ ?/;
 
 interface YamlLine {
@@ -30,11 +35,12 @@ interface Parent {
   readonly hasValue: boolean;
 }
 
-export function* findInYaml(text: string, isSecret: SecretTest): Generator<FoundSecret> {
+/** @param hint Matches a part of every secret name. */
+export function* findInYaml(text: string, isSecret: SecretTest, hint = SECRET_NAME_HINT): Generator<FoundSecret> {
   const parents: Parent[] = [];
   let comments: YamlLine[] = [];
 
-  for (const line of readLines(text)) {
+  for (const line of readLines(text, hint, () => parents.length + comments.length === 0)) {
     if (line.commentColumn !== null) {
       comments.push(line);
       continue;
@@ -51,9 +57,23 @@ export function* findInYaml(text: string, isSecret: SecretTest): Generator<Found
   yield* findInComments(text, comments, parents, undefined, isSecret);
 }
 
-/** Skips empty lines. */
-function* readLines(text: string): Generator<YamlLine> {
-  for (const { index, 0: lead, 1: margin = '', 3: name, 4: next } of text.matchAll(YAML_LINE)) {
+/** Skips empty lines. While `isIdle`, only a secret name matters, so it also skips the lines without a hint. */
+function* readLines(text: string, hint: RegExp, isIdle: () => boolean): Generator<YamlLine> {
+  const hints = new RegExp(hint, 'gi');
+  const lines = new RegExp(YAML_LINE);
+
+  for (let position = 0; ; ) {
+    hints.lastIndex = position;
+    const hinted = isIdle() ? hints.exec(text)?.index : position;
+    if (hinted === undefined) return;
+
+    lines.lastIndex = findLineStart(text, hinted, position);
+    const match = lines.exec(text);
+    if (match === null) return;
+
+    const { index, 0: lead, 1: margin = '', 3: name, 4: next } = match;
+    REST_OF_LINE.lastIndex = index;
+    position = index + (REST_OF_LINE.exec(text)?.[0].length ?? 0) + 1;
     if (next === '' && name === undefined) continue;
 
     const valueStart = index + lead.length;
@@ -69,6 +89,12 @@ function* readLines(text: string): Generator<YamlLine> {
       commentColumn: margin.includes('#') ? margin.indexOf('#') : null,
     };
   }
+}
+
+function findLineStart(text: string, from: number, limit: number): number {
+  let start = from;
+  while (start > limit && text[start - 1] !== '\n' && text[start - 1] !== '\r') start--;
+  return start;
 }
 
 function closeParents(parents: Parent[], indent: number, keptCount = 0): void {
@@ -108,6 +134,7 @@ function* findInComments(
   isSecret: SecretTest,
 ): Generator<FoundSecret> {
   const previous = parents.at(-1);
+  let followsSecret = true;
   const maps = parents.filter(({ hasValue }) => !hasValue);
   const continuedCount = maps.filter(({ indent }) => indent < (nextLine?.indent ?? 0)).length;
 
@@ -121,7 +148,8 @@ function* findInComments(
       if (maps.at(-1)?.hasValue) maps.pop();
 
       // A comment directly after a secret may hold its old value, whatever its indentation.
-      if (previous) yield* visitSetting(text, line, [previous], isSecret);
+      followsSecret &&= !NEIGHBOUR_NAME.test(line.name ?? '');
+      if (previous && followsSecret) yield* visitSetting(text, line, [previous], isSecret);
     }
   }
 }

@@ -1,6 +1,7 @@
 /** The text for a child's value in the children table: a one-line preview with secrets masked, or a description. */
 
 import { escapeValueForDisplay } from '#core/model/display-escape.ts';
+import { isPlaceholder } from '#core/values/redaction/placeholder.ts';
 import { isSecretZnode } from '../../values/view/hidden-secrets.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
@@ -21,7 +22,7 @@ export function useChildValueText(): (connectionId: string, path: string, summar
     const { hideSecrets } = app.settings;
     if (value.kind === 'none') return describe(stat?.numChildren ? count('node.children.wide', stat.numChildren) : '');
     if (value.kind !== 'text') return describe(t(`node.children.${value.kind}`));
-    if (hideSecrets && isSecretZnode(connectionId, path)) return describe(t('value.secrets.brief'));
+    if (hideSecrets && isSecretZnode(connectionId, path) && !isPlaceholder(value.text)) return describe(t('value.secrets.brief'));
     return {
       text: escapeValueForDisplay(hideSecrets ? (value.masked ?? value.text) : value.text),
       isDescription: false,

@@ -46,7 +46,7 @@ function describeFailure(command: MessageText, outcome: FilterOutcome): MessageT
 /** A parser quotes the line that it rejects, and may omit the name that identifies a secret. */
 function maskQuotedSecrets(stderr: string, path: string, value: Uint8Array): string {
   const text = decodeUtf8(value);
-  const secrets = findSecretSpans(text).map(({ start, end }) => text.slice(start, end));
+  const secrets = findSecretSpans(text, path).map(({ start, end }) => text.slice(start, end));
   return [...(isSecretName(path) ? [text] : []), ...secrets]
     .flatMap((secret) => secret.split('\n').map((line) => line.trim()))
     .filter((line) => line.length >= MIN_SECRET_LENGTH && stderr.includes(line))

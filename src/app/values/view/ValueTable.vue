@@ -2,8 +2,9 @@
 /** Shows a JSON list of similar objects as a table that can be sorted and filtered. */
 import { computed, ref } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { isBooleanText, isMaskedName, maskText } from '#core/values/masks.ts';
+import { maskText } from '#core/values/masks.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
+import { isSecretValue } from '#core/values/znode-secrets.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '../../shared/view/names/name-order.ts';
 import { findJsonTables } from './json-tables.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -29,17 +30,23 @@ const table = computed(
     tables.value[0] ?? { path: '$', columns: [], rows: [] },
 );
 
-const maskCell = (cell: string, hasSecretName: boolean): string =>
-  hasSecretName && cell !== '' && !isBooleanText(cell) ? SECRET_MASK : maskText(cell);
+/** A cell is judged like a znode at the same path, beside the other cells of its row. */
+function maskCell(rowPath: string, column: string, cells: ReadonlyMap<string, string>): string {
+  const cell = cells.get(column) ?? '';
+  const names = ['name', 'key'].flatMap((field) => cells.get(field) ?? []);
+  const siblings = { names, has: (field: string) => cells.has(field) };
+
+  const isSecret = isSecretValue(`${rowPath}/${column}`, cell, siblings) || isSecretValue(rowPath, cell);
+  return isSecret ? SECRET_MASK : maskText(cell, `${rowPath}/${column}`);
+}
 
 const rows = computed(() => {
   const { path, columns: names, rows: jsonRows } = table.value;
-  const secret = names.map((name) => isMaskedName(`${path.replace(/[.[]/g, '/')}/${name}`));
   return jsonRows.map(({ key, cells }): Row => [
     escapeForDisplay(key),
-    ...names.map((name, at) => {
+    ...names.map((name) => {
       const cell = cells.get(name) ?? '';
-      const masked = hidesSecrets ? maskCell(cell, secret[at] === true || isMaskedName(key)) : cell;
+      const masked = hidesSecrets ? maskCell(`/${path.replace(/[.[]/g, '/').replaceAll(']', '')}/${key}`, name, cells) : cell;
       return escapeForDisplay(masked.replace(/\s+/g, ' '));
     }),
   ]);

@@ -1,8 +1,9 @@
 /** Finds the parts of a displayed text to hide, for editors, diffs and summaries alike. */
 
 import { findWholeValueSpans, sliceMasked, type MaskableText } from '#core/values/maskable-text.ts';
-import { findMaskedSpans, isMaskedName } from '#core/values/masks.ts';
+import { findMaskedSpans } from '#core/values/masks.ts';
 import { SECRET_MASK, mergeSpans, replaceSpans, type SecretSpan } from '#core/values/secrets.ts';
+import { isSecretPath } from '#core/values/znode-secrets.ts';
 import { defineExtensionPoint } from '../../shared/view/base/extension-point.ts';
 
 /** Each stored secret costs one search of the edited text. */
@@ -13,7 +14,7 @@ const MAX_COMPARED_LENGTH = 10_000;
 /** Says what to hide in a text. */
 export interface HiddenSecrets {
   readonly isWholeValue: boolean;
-  /** The name or the path of the znode, which can decide the syntax. */
+  /** The path of the znode, which can decide the syntax, or show that a value such as `app:pw1` is a login. */
   readonly path?: string | undefined;
   /** The text before the user's edit. Its secrets stay hidden after the edit has changed their names. */
   readonly stored?: string | undefined;
@@ -22,9 +23,9 @@ export interface HiddenSecrets {
 /** Functions that recognise a znode whose entire data is a secret, although its path does not say so. */
 export const sensitiveZnodeDetectors = defineExtensionPoint<(connectionId: string, path: string) => boolean>();
 
-/** Whether every view masks the whole value of a znode. */
+/** Whether every view masks the whole value of a znode. If not, the view passes the path to `findHiddenSpans`. */
 export const isSecretZnode = (connectionId: string | undefined, path: string): boolean =>
-  isMaskedName(path) ||
+  isSecretPath(path) ||
   (connectionId !== undefined && sensitiveZnodeDetectors.items.some((detect) => detect(connectionId, path)));
 
 /** The notice and the editor scan the stored, the edited and the formatted text, which can be megabytes long. */

@@ -23,7 +23,7 @@ function formatEntry(entry: EventFeedEntry, isSecret: (path: string) => boolean)
   const formatValue = (name: string, data: Uint8Array | null | undefined, wasRead: boolean): string => {
     const text = data ? decodeWatchedValue(data) : null;
     if (data && data.length > 0 && (isSecretName(path ?? '') || isSecret(path ?? ''))) return SECRET_MASK;
-    const masked = text === null ? '' : maskSecretsInText(text);
+    const masked = text === null ? '' : maskSecretsInText(text, path ?? '');
     if (data === null) notes.push(`${name} is null`);
     else if (data === undefined && wasRead) notes.push(`${name} not retained`);
     else if (data && text === null) notes.push(`${name} is binary, ${data.length} bytes`);

@@ -1,7 +1,6 @@
 /** Provides the rows and the actions of a connection's Watch events list. */
 
 import { computed, type ComputedRef, watchEffect } from 'vue';
-import { isPropertiesName } from '#core/values/properties-text.ts';
 import { isFromSelectedSource } from './event-filter.ts';
 import { containsText } from './event-search.ts';
 import { formatWatchEventsAsCsv } from './export-events.ts';
@@ -21,7 +20,7 @@ import { useUnseenEventsStore } from './stores/unseen-events.ts';
 export function getMaskingMode(connectionId: string, path: string): MaskingMode {
   if (!useAppStore().settings.hideSecrets) return 'none';
   if (isSecretZnode(connectionId, path)) return 'all';
-  return isPropertiesName(path) ? 'properties' : 'detected';
+  return `detected:${path}`;
 }
 
 export const getRowSeq = (row: EventFeedRow): number => (isSequencedLogGap(row) ? row.toSeq : row.seq);

@@ -8,8 +8,8 @@ import { decodeValueAsText } from '#core/values/value-text.ts';
 /** A compressed value that expands beyond this size is treated as binary. */
 const MAX_DECODED_BYTES = 256 * 1024;
 
-/** Which parts of a value are masked: none, the secrets that are detected in any text or in properties, or all of it. */
-export type MaskingMode = 'none' | 'detected' | 'properties' | 'all';
+/** Which parts of a value are masked: none, the secrets that are detected in any text or at a path, or all of it. */
+export type MaskingMode = 'none' | 'detected' | `detected:${string}` | 'all';
 
 /** Decodes layers such as gzip and base64. Returns null for a binary value. */
 export const decodeWatchedValue = (data: Uint8Array): string | null =>
@@ -21,14 +21,10 @@ export function findDamagedFormat(data: Uint8Array): string | null {
   return stopped?.fault === 'malformed' ? stopped.form : null;
 }
 
-const HIDDEN_SECRETS: Readonly<Record<MaskingMode, HiddenSecrets | null>> = {
-  none: null,
-  detected: { isWholeValue: false },
-  properties: { isWholeValue: false, path: '.properties' },
-  all: { isWholeValue: true },
-};
+const toHiddenSecrets = (mode: MaskingMode): HiddenSecrets | null =>
+  mode === 'none' ? null : { isWholeValue: mode === 'all', path: mode.slice('detected:'.length) };
 
 export const toMaskableText = (text: string, mode: MaskingMode): MaskableText => ({
   text,
-  secrets: findHiddenSpans(text, HIDDEN_SECRETS[mode]),
+  secrets: findHiddenSpans(text, toHiddenSecrets(mode)),
 });

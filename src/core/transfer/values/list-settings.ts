@@ -20,12 +20,15 @@ const WORD = /[\p{L}\p{N}]+/gu;
 const INDENTATION = /^[ -]*/;
 const LIST_INDEX = /^\[\d+\]$/;
 
-/** Returns those of the given words that occur only below a mask. */
-function listHiddenWords(side: MaskableText, words: ReadonlySet<string>): string[] {
-  const masked = listSecrets(side).flatMap((secret) => secret.match(WORD)?.filter((word) => words.has(word)) ?? []);
+/**
+ * Returns those of the given words that occur only below a mask. A key that is readable on either side is no secret,
+ * and masking it would hint at a password that contains the same word.
+ */
+function listHiddenWords(sides: readonly MaskableText[], words: ReadonlySet<string>): string[] {
+  const masked = sides.flatMap(listSecrets).flatMap((secret) => secret.match(WORD)?.filter((word) => words.has(word)) ?? []);
   if (masked.length === 0) return [];
 
-  const visible = new Set(sliceMasked(side).match(WORD));
+  const visible = new Set(sides.flatMap((side) => sliceMasked(side).match(WORD) ?? []));
   return masked.filter((word) => !visible.has(word));
 }
 
@@ -102,7 +105,7 @@ export function* listSettings(
   const sides = [sideA, findSecretsOfValue(b.text, znode)] as const;
   const names = diff.differences.flatMap(({ key, document }) => [key, document?.name ?? '']);
   const wordsInNames = new Set(names.flatMap((name) => name.match(WORD) ?? []));
-  const hiddenWords = new Set(sides.flatMap((side) => listHiddenWords(side, wordsInNames)));
+  const hiddenWords = new Set(listHiddenWords(sides, wordsInNames));
 
   const settings: ListedSetting[] = [];
   for (const difference of diff.differences) {

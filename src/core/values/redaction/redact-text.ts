@@ -7,6 +7,7 @@ import { guessFieldSyntax, isLineOfSeveralPairs } from '../fields/guess-syntax.t
 import { listAllFields, splitDottedKey, type FieldEntry, type FieldSyntax, type ScalarField } from '../fields/model.ts';
 import { FIELD_PARSERS } from '../fields/parsers.ts';
 import { findMaskedSpans, isMaskedName } from '../masks.ts';
+import { SECRET_NAME_HINT } from '../secret-names.ts';
 import type { SecretSpan } from '../secrets.ts';
 import { applyTextSplices, type TextSplice } from '../text-splices.ts';
 import { PLACEHOLDER } from './placeholder.ts';
@@ -14,6 +15,7 @@ import { replaceMaskedSpans, type ParsedText } from './replace-spans.ts';
 
 /** A string may hold another document, such as JSON in JSON. Below this depth, only its escaped text is searched. */
 const MAX_EMBEDDING_DEPTH = 3;
+const ESCAPE = /[\\&]/;
 
 function parse(text: string, syntax: FieldSyntax): ParsedText | null {
   const roots = FIELD_PARSERS[syntax](text);
@@ -26,16 +28,20 @@ function parse(text: string, syntax: FieldSyntax): ParsedText | null {
  * @param name The name or the path of the znode.
  */
 export function redactText(text: string, name = '', depth = 0): string | null {
+  const masks = findMaskedSpans(text, name);
+  // Parsing is slow, and finds more only behind an escape, or in a secret's name of unusual characters.
+  const mayHideMore = ESCAPE.test(text) || SECRET_NAME_HINT.test(text);
+  if (masks.length === 0 && !mayHideMore) return text;
+
   const syntax = guessFieldSyntax(text, name);
-  // Any plain text counts as YAML, whose parser is slow.
-  if (syntax === 'yaml' && !text.includes('\\') && findMaskedSpans(text, name).length === 0) return text;
+  if (masks.length === 0 && syntax === 'yaml' && !text.includes('\\')) return text;
 
   const original = parse(text, syntax);
-  if (original === null)
-    return replaceMaskedSpans({ text, syntax: null, fields: [] }, findMaskedSpans(text, name), 'spans');
+  if (original === null) return replaceMaskedSpans({ text, syntax: null, fields: [] }, masks, 'spans');
 
   const decoded = depth < MAX_EMBEDDING_DEPTH ? replaceDecodedSecrets(original, name, depth) : original;
-  return decoded && (replaceMasks(decoded, findMaskedSpans(decoded.text, name))?.text ?? null);
+  if (decoded === null) return null;
+  return replaceMasks(decoded, decoded === original ? masks : findMaskedSpans(decoded.text, name))?.text ?? null;
 }
 
 /** Returns null if the changed text no longer parses. */
@@ -83,6 +89,9 @@ function listDecodedSecrets({ text, syntax, fields }: ParsedText, depth: number)
 
 function isSecretEntry({ key, value }: FieldEntry): boolean {
   if (value.kind !== 'scalar' || value.type === 'null' || !isMaskedName(key)) return false;
+
+  // Only its context says whether a bare `key` is a secret, and the masks have seen that.
+  if (/(?:^|\.)key$/.test(key) && !isMaskedName(key.slice(0, -'key'.length))) return false;
 
   // The masks need a name of ordinary characters, which `password[prod]` is not.
   const lead = `{"${splitDottedKey(key.trim()).join('.').replace(/["\\]/g, '')}": "`;

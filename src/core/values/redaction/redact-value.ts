@@ -4,9 +4,10 @@ import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { decodeValueForTextEditing } from '../editable-text.ts';
 import { decodeValueLayers } from '../decode-value.ts';
-import { isBooleanText, isMaskedName } from '../masks.ts';
+import { isNeverSecret } from '../readable-settings.ts';
 import { detectTextKind } from '../text-kind.ts';
 import { returnNullOnValueError } from '../value-error.ts';
+import { isSecretValue, type ZnodeSiblings } from '../znode-secrets.ts';
 import { PLACEHOLDER } from './placeholder.ts';
 import { redactText } from './redact-text.ts';
 
@@ -20,9 +21,9 @@ const EMPTIED: RedactedValue = { data: EMPTY_BYTES, outcome: 'emptied' };
 
 /**
  * @param path The znode's absolute path.
- * @param isSecret Whether the whole value is a secret, although the path does not say so.
+ * @param isSecret Whether the whole value is a secret, because a custom lens says so.
  */
-export function redactValue(path: string, data: Uint8Array, isSecret: boolean): RedactedValue {
+export function redactValue(path: string, data: Uint8Array, isSecret: boolean, siblings?: ZnodeSiblings): RedactedValue {
   if (data.length === 0) return { data, outcome: 'unchanged' };
 
   // Base64 around a damaged or oversized layer is text, but hides what is inside.
@@ -30,7 +31,7 @@ export function redactValue(path: string, data: Uint8Array, isSecret: boolean): 
   if (editable === null) return EMPTIED;
 
   const { text, encode } = editable;
-  const redacted = isSecret || isMaskedName(path) ? redactWholeText(text) : redactText(text, path);
+  const redacted = isSecret || isSecretValue(path, text, siblings) ? redactWholeText(text) : redactText(text, path);
   if (redacted === null) return EMPTIED;
   if (redacted === text) return { data, outcome: 'unchanged' };
 
@@ -40,7 +41,7 @@ export function redactValue(path: string, data: Uint8Array, isSecret: boolean): 
 
 /** The bare placeholder is valid as YAML and as properties. */
 function redactWholeText(text: string): string {
-  if (text.trim() === '' || isBooleanText(text)) return text;
+  if (text.trim() === '' || isNeverSecret(text)) return text;
 
   const kind = detectTextKind(text);
   if (kind === 'json') return `"${PLACEHOLDER}"`;

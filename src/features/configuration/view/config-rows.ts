@@ -3,6 +3,7 @@
 import { sliceText } from '#core/base/slice-text.ts';
 import { getParentPath, joinPath } from '#core/model/znode-path.ts';
 import { decodeEscapesIfProperties } from '#core/values/properties-escapes.ts';
+import { isPlaceholderData } from '#core/values/redaction/placeholder.ts';
 import { maskHiddenSecrets } from '#app/values/view/hidden-secrets.ts';
 import { showTrailingWhitespace } from '#app/values/view/trailing-whitespace.ts';
 import { formatLayerChain, decodeValueAsText } from '#core/values/value-text.ts';
@@ -128,7 +129,7 @@ export function summarizeConfigValue(
 ): ConfigValueSummary {
   if (data === null) return { kind: 'null' };
   if (data.length === 0) return { kind: 'empty' };
-  if (isHidden) return { kind: 'hidden' };
+  if (isHidden && !isPlaceholderData(data)) return { kind: 'hidden' };
   const { text, labels } = decodeValueAsText(data, { bytesMax: MAX_DECODED_BYTES });
   if (text === null) return { kind: 'binary' };
   const inspect = (whole: string): string => decodeEscapesIfProperties(whole.slice(0, MAX_INSPECTED_LENGTH));

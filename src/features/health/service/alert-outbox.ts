@@ -21,6 +21,8 @@ import {
   chooseViewToInvestigateFinding,
 } from '../core/messages/format-findings.ts';
 import { createCancelSource, cancellableSleep, withTimeout } from '#core/tasks/cancel.ts';
+import { maskText } from '#core/values/masks.ts';
+import { maskZnodeNames } from '#core/values/readable-names.ts';
 import type { ChatRateLimiter } from './chat-rate-limiter.ts';
 import type { AlertSender } from './ports.ts';
 
@@ -30,12 +32,23 @@ const CLOSE_GRACE_MS = 3 * MS_PER_SECOND;
 
 class DeliveryError extends KeyedError {}
 
+/** A znode's name can hold a password, as that of a Dubbo provider does. It may be encoded, or be quoted as a URL. */
+const maskSecrets = (text: string): string => maskZnodeNames(text.includes('://') ? maskText(text) : text);
+
+function maskAlertSecrets(alert: AlertTransition['alert']): AlertTransition['alert'] {
+  const facts = Object.entries(alert.facts).map(
+    ([name, value]) => [name, typeof value === 'string' ? maskSecrets(value) : value] as const,
+  );
+  return { ...alert, key: maskSecrets(alert.key), paths: alert.paths.map(maskSecrets), facts: Object.fromEntries(facts) };
+}
+
 /**
  * Builds the documented JSON payload that receivers get for an alert. Slack and Mattermost display its `text` field.
  */
 export function toAlertMessage(ensemble: string, { state, atMs, alert }: AlertTransition) {
-  const { key, rule, code, severity, confidence, servers, paths, facts, sinceMs } = alert;
-  const { title, why, next } = formatHealthFinding(alert);
+  const masked = maskAlertSecrets(alert);
+  const { key, rule, code, severity, confidence, servers, paths, facts, sinceMs } = masked;
+  const { title, why, next } = formatHealthFinding(masked);
   const duration = formatMetricValue(Math.max(0, atMs - sinceMs), 'ms');
   const summary =
     state === 'resolved'

@@ -1,4 +1,4 @@
-/** Recognises the znodes in which a product keeps secrets, for output that cannot wait for the product's detection. */
+/** Recognises the znodes that a custom lens marks as secrets, for output that cannot wait for the product's detection. */
 
 import { createSecretPathTest } from '../service/secret-patterns.ts';
 import { createCustomLensFolder } from './lens-folder.ts';

@@ -7,6 +7,7 @@ import {
   findSecretSpans,
   isSecretName,
   maskSecretsInPath,
+  mayContainSecret,
   SECRET_MASK,
   type SecretSpan,
 } from '#core/values/secrets.ts';
@@ -198,7 +199,6 @@ const PATTERNS: readonly SecretPattern[] = [
   },
 ];
 
-const NAMED_SECRET_HINT = /pass|pwd|secret|token|credential|key|密/i;
 /** These values say that there is no secret, and replacing them would suggest that there was one. */
 const NOT_A_SECRET = /^(?:null|true|false|\[hidden\]|<hidden>|\[REDACTED\]|,)?$/;
 /** The rest of an unquoted password that contains punctuation. It does not extend into the next `name=value`. */
@@ -281,7 +281,7 @@ export class LogRedactor {
       if (hint.test(text)) text = this.replaceMatches(text, pattern, kind);
     if (text.includes('%3')) text = this.redactEncodedUrls(text);
 
-    if (!NAMED_SECRET_HINT.test(text)) return text;
+    if (!mayContainSecret(text)) return text;
     this.trackSecretNames(line, text);
     return this.redactNamedSecrets(text);
   }

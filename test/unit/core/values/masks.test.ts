@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { findMaskedSpans, findValueInMask, isMaskedName, maskText } from '#core/values/masks.ts';
 import { maskSecretsInText, replaceSpans } from '#core/values/secrets.ts';
 import { ORDINARY_VALUES } from '#test/support/ordinary-values.ts';
+import { SYNTAXES } from '#test/support/setting-syntaxes.ts';
 
 /** The text that must be masked is between « and ». */
 test.each([
@@ -151,44 +152,6 @@ test('redaction keeps the ports of a server whose name ends in auth', () => {
   const text = 'server.1=zk-auth:2888:3888;2181\nserver.2=zk-auth:2888:3888:participant\nto zk-auth:2181:2182';
   expect(maskSecretsInText(text)).toBe(text);
 });
-
-const toVariable = (name: string): string =>
-  name
-    .replace(/([a-z])([A-Z])/g, '$1_$2')
-    .replace(/\W/g, '_')
-    .toUpperCase();
-const nest = (name: string, value: string, wrap: (part: string, inner: string) => string): string =>
-  name.split('.').reduceRight((inner, part) => wrap(part, inner), value);
-
-const SYNTAXES: Record<string, (name: string, value: string) => string> = {
-  JSON: (name, value) => `{"${name}":"${value}"}`,
-  'nested JSON': (name, value) => nest(name, `"${value}"`, (part, inner) => `{"${part}":${inner}}`),
-  'JSON pair': (name, value) => JSON.stringify([{ name, value }], null, 2),
-  'JSON pair, value first': (name, value) => JSON.stringify([{ value, name }]),
-  'Kubernetes, value first': (name, value) => `env:\n  - value: ${value}\n    name: ${toVariable(name)}\n`,
-  'Hadoop, value first': (name, value) => `<property><value>${value}</value><name>${name}</name></property>`,
-  INI: (name, value) => `${name.replace(/^(?:(.*)\.)?/, '[$1]\n')} = ${value}\n`,
-  YAML: (name, value) => `---\n${name}: ${value}\n`,
-  'nested YAML': (name, value) =>
-    nest(name, ` ${value}`, (part, inner) => `\n${part}:${inner.replaceAll('\n', '\n  ')}`),
-  'YAML list': (name, value) => `${name}:\n- ${value}\n`,
-  properties: (name, value) => `${name}=${value}\n`,
-  'properties list': (name, value) => `${name}[0]=${value}\n`,
-  environment: (name, value) => `${toVariable(name)}=${value}\n`,
-  shell: (name, value) => `export ${toVariable(name)}="${value}"\n`,
-  Compose: (name, value) => `environment:\n  - ${toVariable(name)}=${value}\n`,
-  Kubernetes: (name, value) => `env:\n  - name: ${toVariable(name)}\n    value: ${value}\n`,
-  'XML element': (name, value) => `<${name} encrypted="no">${value}</${name}>`,
-  'nested XML': (name, value) => nest(name, value, (part, inner) => `<${part}>\n${inner}\n</${part}>`),
-  'XML attribute': (name, value) => `<db ${name}="${value}"/>`,
-  Spring: (name, value) => `<property name='${name}' value='${value}'/>`,
-  'Spring element': (name, value) => `<property name="${name}"><value>${value}</value></property>`,
-  Solr: (name, value) => `<str name="${name}">${value}</str>`,
-  'XML properties': (name, value) => `<entry key="${name}">${value}</entry>`,
-  '.NET': (name, value) => `<add key="${name}" value="${value}"/>`,
-  Hadoop: (name, value) => `<property><name>${name}</name><final>true</final><value>${value}</value></property>`,
-  servlet: (name, value) => `<param><param-name>${name}</param-name><param-value>${value}</param-value></param>`,
-};
 
 test.each([
   ['password', true],

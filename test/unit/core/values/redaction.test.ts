@@ -28,7 +28,7 @@ test.each([
   ['a: 1\npassword: #abc\n', 'a: 1\npassword: # REDACTED\n'],
   ['password: &p b\nc: *p\n', 'password: &p REDACTED\nc: *p\n'],
   ['a: &p\n  b: c\n  d:\ncredentials: *p\n', 'a: &p\n  b: REDACTED\n  d:\ncredentials: REDACTED\n'],
-  ['A=1\nSIGNING_KEY="b\nc=="\nD=2\n', 'A=1\nSIGNING_KEY=REDACTED\nD=2\n'],
+  ['A=1\nSIGNING_KEY="b\nc=="\nD=2\n', 'A=1\nSIGNING_KEY="REDACTED"\nD=2\n'],
   ["export DB_PASSWORD='a'\\''b'\nexport C=1\n", "export DB_PASSWORD='REDACTED'\nexport C=1\n"],
   ['a=1\npassword[prod]=b c\n', 'a=1\npassword[prod]=REDACTED\n'],
   ['a=1\npassword=b c\n', 'a=1\npassword=REDACTED\n'],

@@ -151,6 +151,6 @@ test('the CSV export marks changes while disconnected, and says what was not com
 test('an export redacts what the window shows under a descriptive name', () => {
   const entries = [createEntry('/a', 'token-uri=hunter1', 'x'), createEntry('/token-service', 'hunter2', 'x')];
   expect(formatWatchEventsAsCsv(entries, () => false)).not.toContain('hunter');
-  expect(summarizeText('password hunter1', 'properties')).toBe('password ••••••');
+  expect(summarizeText('password hunter1', 'detected:/app.properties')).toBe('password ••••••');
   expect(summarizeText('token-uri=hunter1', 'detected')).toBe('token-uri=hunter1');
 });

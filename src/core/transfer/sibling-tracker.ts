@@ -1,0 +1,47 @@
+/** Remembers what the detector of secrets needs to know about a znode's siblings, while a job streams a subtree. */
+
+import { decodeUtf8 } from '../base/utf8.ts';
+import { MAX_NAME_LENGTH } from '../values/secret-spans.ts';
+import { mayNameSecret, type ZnodeSiblings } from '../values/znode-secrets.ts';
+
+interface TrackedZnode {
+  readonly path: string;
+  readonly data: Uint8Array | null;
+}
+
+/** A sibling is known in this many of the latest batches. An unknown one never reveals a value. */
+const KEPT_BATCHES = 3;
+const NAME_FIELD = /(?:^|[./])(?:name|key)$/i;
+
+const getPrefix = (path: string): string => path.slice(0, Math.max(path.lastIndexOf('/'), path.lastIndexOf('.')) + 1);
+
+export class SiblingTracker {
+  /** The values of `name` and `key` that may make a sibling a secret, by the path before that word. These are few. */
+  readonly #names = new Map<string, string[]>();
+  #batches: (readonly string[])[] = [];
+  /** Most subtrees have no znode `key` or `value`, so this is built on demand. */
+  #paths: Set<string> | null = null;
+
+  /** Adds the next znodes in traversal order, in which `name` precedes `value`. */
+  add(znodes: readonly TrackedZnode[]): void {
+    this.#batches = [...this.#batches, znodes.map(({ path }) => path)].slice(-KEPT_BATCHES);
+    this.#paths = null;
+
+    for (const { path, data } of znodes) {
+      if (data === null || !NAME_FIELD.test(path)) continue;
+
+      const name = decodeUtf8(data, 0, Math.min(data.length, MAX_NAME_LENGTH)).trim();
+      const prefix = getPrefix(path);
+      if (mayNameSecret(name)) this.#names.set(prefix, [...(this.#names.get(prefix) ?? []), name]);
+    }
+  }
+
+  getSiblings(path: string): ZnodeSiblings {
+    const prefix = getPrefix(path);
+    const has = (name: string): boolean => {
+      const paths = (this.#paths ??= new Set(this.#batches.flat()));
+      return paths.has(prefix + name) || paths.has(`${prefix}${name}[0]`);
+    };
+    return { names: this.#names.get(prefix) ?? [], has };
+  }
+}

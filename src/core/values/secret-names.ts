@@ -1,0 +1,59 @@
+/** Decides which names of settings and znodes suggest a secret. */
+
+/** Every name that suggests a secret has one of these. Searching for them is much faster than splitting names. */
+export const SECRET_NAME_HINT = /pass|ps?w|psk|secret|token|cred|key|密|秘|口令/i;
+
+/** Each matches a word that indicates a secret, also as the end of a longer one such as `dbpassword`. */
+const SECRET_WORDS = [
+  /passwords?|passwd|pwd|passphrase|passcode|secrets?|tokens?|credentials?|密码|密钥|秘钥|口令/,
+  /^(?:psw|psk|creds)/,
+  /^(?:bind|root|admin|user|db)?pw/,
+  /^(?!(?:by|com|encom|sur|over|under|tres|multi|low|high|band|proxy)pass)\w{0,20}pass/,
+  /(?:api|app|auth|private|access|account|secret|encryption|aes|sign|signing|master|shared|licen[cs]e)key/,
+];
+const SECRET_WORD = new RegExp(`(?:${SECRET_WORDS.map(({ source }) => source).join('|')})\\d{0,3}$`);
+const SECRET_WORD_START = /(?:^| )(?:pass|pw|secret|token|cred)/;
+
+/** Turns `jwt.tokenHead` and `JWT_TOKEN_HEAD` into `jwt token head`. */
+export const toWords = (name: string): string =>
+  name
+    .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
+    .replace(/[^\p{L}\p{N}]+/gu, ' ')
+    .trim()
+    .toLowerCase();
+
+/**
+ * Whether a name, or any segment of a path, indicates a secret value. `key` counts only as the last word, as in
+ * `signing.key`.
+ */
+export function isSecretName(name: string): boolean {
+  if (!SECRET_NAME_HINT.test(name)) return false;
+
+  return name.split('/').some((part) => {
+    const words = toWords(part).split(' ');
+    return words.some((word) => SECRET_WORD.test(word)) || words.at(-1) === 'key' || words.at(-1) === 'keys';
+  });
+}
+
+export const CONFIGURATION_EXTENSION = /\.(?:ya?ml|properties|json|xml|toml|ini|conf|cfg|env)$/i;
+/** Matches the words that only say which variant of a file it is, as in `password-prod-2.yml`. */
+const VARIANT_WORDS = /(?: (?:dev|test|qa|uat|stag(?:e|ing)|prod|production|local|default|old|new|bak|backup|v?\d+))+$/;
+const PLURAL_WORD = /(?:^| )(?:passwords|secrets|tokens|credentials)(?: |$)/;
+
+/** Whether a name such as `satoken.yml` or `password-policy.yml` is that of a file about secrets, and not of secrets. */
+export function isOrdinaryFileName(name: string): boolean {
+  if (!CONFIGURATION_EXTENSION.test(name)) return false;
+
+  const words = toWords(name.replace(CONFIGURATION_EXTENSION, '')).replace(VARIANT_WORDS, '');
+  const last = words.slice(words.lastIndexOf(' ') + 1);
+  // In English, the word must be whole. Chinese has no spaces that would show that.
+  const isWholeWord = SECRET_WORD_START.test(last) || /key\d*$|pw$|\P{ASCII}$/u.test(last);
+  return !(isWholeWord && isSecretName(last)) && !PLURAL_WORD.test(words);
+}
+
+/** Matches a long run of letters and digits, padded Base64, or a UUID. */
+const OPAQUE_TEXT =
+  /(?<![A-Za-z\d])(?=[A-Za-z]{0,40}\d{1,40}[A-Za-z]{1,40}\d)[A-Za-z\d]{16}|^[\w+/-]{15,}==?$|^[\da-f]{8}(?:-[\da-f]{4}){3}-/i;
+
+/** Whether a value looks generated. That can show it to be a secret, but the opposite shows nothing. */
+export const looksGenerated = (value: string): boolean => OPAQUE_TEXT.test(value);
