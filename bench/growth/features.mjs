@@ -114,6 +114,7 @@ const describeFieldFilter = (input) => ({
 /** @type {Feature[]} */
 export const FEATURES = [
   describeExport('export', TREE, false),
+  describeExport('redact', TREE, true),
   {
     name: 'access',
     input: TREE,

@@ -5,7 +5,7 @@
 
 import { tryDecodePlainText } from './charsets/unicode.ts';
 import { VALUE_LAYER_CODECS } from './layers.ts';
-import { reencodeValueLayers, decodeValueLayers } from './decode-value.ts';
+import { reencodeValueLayers, decodeValueLayers, type DecodedValue } from './decode-value.ts';
 import { formatLayerChain } from './value-text.ts';
 
 export interface EditableValueText {
@@ -24,8 +24,11 @@ export interface EditableValueText {
 const LEADING_MARKS = /^\ufeff*/;
 
 /** Decodes znode data for editing as text. Returns null if the data does not contain text. */
-export function decodeValueForTextEditing(stored: Uint8Array): EditableValueText | null {
-  const opened = decodeValueLayers(stored);
+export const decodeValueForTextEditing = (stored: Uint8Array): EditableValueText | null =>
+  toEditableText(decodeValueLayers(stored));
+
+/** The same for a value whose layers have been decoded. */
+export function toEditableText(opened: DecodedValue): EditableValueText | null {
   const content = tryDecodePlainText(opened.bytes);
   if (content === null) return null;
   const text = content.replace(LEADING_MARKS, '');

@@ -40,7 +40,7 @@ const REDIS_PASSWORD =
   /^(?:(?:requirepass|masterauth|sentinel auth-pass \S+)[ \t]{1,200}([^\s=:].*)|# ?(?:requirepass|masterauth) ([^\s<]+)$)/dgm;
 /** Captures the credential after a scheme, shortly after the header's name, as in `Authorization, Basic YTpi`. */
 const NEARBY_AUTHORIZATION =
-  /authorization(?:\W|value){1,60}(?:bearer|basic) ((?:[\w.~+/=-]|\\[/=]){1,65536})(?! \w)/dgi;
+  /authorization(?:[\W\d]|value){1,60}(?:bearer|basic) ((?:[\w.~+/=-]|\\[/=]){1,65536})(?! \w)/dgi;
 /** Captures a token after `Bearer`, but not a word as in `Bearer token`. */
 const BEARER_TOKEN = /\bBearer (?![A-Za-z][a-z]{0,15}[.]?(?![\w.~+/=-]))((?:[\w.~+/=-]|\\[/=]){6,65536})/dg;
 /** Captures a login after `Basic`. In Base64 of printable text, every fourth character is between `I` and `f`. */

@@ -70,7 +70,7 @@ function* findNamedLogins(
 /** Finds the logins that do not directly follow their name and a separator. */
 function* findIndirectLogins(text: string, names: readonly HintedName[], isProperties: boolean): Generator<SecretSpan> {
   const settings: FoundSecret[] = [
-    ...findIndirectValues(text, names, mayNameLogin),
+    ...findIndirectValues(text, names, (name, parent) => parent !== undefined || mayNameLogin(name)),
     ...findInSpacedLines(text, names, mayNameLogin),
     ...(isProperties ? findInPropertiesFile(text, mayNameLogin) : []),
   ];

@@ -19,13 +19,13 @@ export function findWholeValueSpans(text: string): SecretSpan[] {
 export interface MaskedZnode {
   /** The name or the path, which can decide the syntax. */
   readonly name: string;
-  /** Whether the whole value is a secret. */
-  readonly isSecret: boolean;
+  /** Whether a value of the znode is a secret as a whole. */
+  readonly isSecret: (text: string) => boolean;
 }
 
 export const findSecretsOfValue = (text: string, { name, isSecret }: MaskedZnode): MaskableText => ({
   text,
-  secrets: isSecret ? findWholeValueSpans(text) : findMaskedSpans(text, name),
+  secrets: isSecret(text) ? findWholeValueSpans(text) : findMaskedSpans(text, name),
 });
 
 /** Returns the index of the first span that passes a test, which all later spans must pass too. */

@@ -144,7 +144,7 @@ export const maskSecretsInText = (text: string, path = ''): string => replaceSpa
 
 /** Masks the secrets in the value of the znode at `path`. The lines keep their positions, also within a secret. */
 export function maskSecretsInLines(path: string, lines: readonly string[]): string[] {
-  if (isSecretName(path) || LIST_ITEM_VALUE.test(path)) return lines.map(() => SECRET_MASK);
+  if (isSecretName(path.replace(/\[\d+\]/g, '')) || LIST_ITEM_VALUE.test(path)) return lines.map(() => SECRET_MASK);
   const text = lines.join('\n');
   return replaceSpans(text, findSecretSpans(text, path), (secret) => secret.replace(/[^\n]+/g, SECRET_MASK)).split(
     '\n',

@@ -8,9 +8,9 @@ import { Perms, type Acl } from '#core/model/acl.ts';
 import { reportDenied, type IncompleteReasons, type MissingPart } from '#core/model/completeness.ts';
 import { comparePathsNaturally } from '#core/model/natural-order.ts';
 import { getPublicPerms } from '#core/model/public-access.ts';
-import { getParentPath, getZnodeName } from '#core/model/znode-path.ts';
+import { getParentPath } from '#core/model/znode-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '#core/transfer/source.ts';
-import { isMaskedName } from '#core/values/masks.ts';
+import { isSecretValue, ORDINARY_SIBLINGS } from '#core/values/znode-secrets.ts';
 import type { AccessGroup, AccessReport } from '../contract/access-report.ts';
 import type { PathSample } from '../contract/acl-editor.ts';
 import { AccessGroups } from './access-groups.ts';
@@ -35,7 +35,6 @@ interface OpenZnode {
   readonly path: string;
   readonly access: PublicAccess;
   readonly group: AccessGroup | undefined;
-  readonly hasSecretName: boolean;
   /** The number of children according to the stat, or null if the source has no stat. */
   readonly childCount: number | null;
   visitedChildren: number;
@@ -51,6 +50,8 @@ export interface AccessReportScope {
   readonly isPartial: boolean;
   /** Whether the subtree belongs to the server, which has its own rules for it. It then has no findings. */
   readonly isSystem: boolean;
+  /** Recognises the znodes that a custom lens marks as secrets. */
+  readonly isSecretZnode?: ((path: string) => boolean) | undefined;
 }
 
 const createSample = (): PathSample => ({ count: 0, paths: [] });
@@ -97,8 +98,6 @@ export class AccessReportBuilder {
       path,
       access: getPublicAccess(entry),
       group: acl === null ? undefined : this.#groups.add(path, acl, parent?.group),
-      hasSecretName:
-        parent === undefined ? isMaskedName(path) : parent.hasSecretName || isMaskedName(getZnodeName(path)),
       childCount: (isUnreadable ? entry.head : entry)?.stat?.numChildren ?? null,
       visitedChildren: 0,
       canBeEmptied: !isUnreadable,
@@ -145,13 +144,18 @@ export class AccessReportBuilder {
     else if (parent === undefined) this.#requireRootParent(perms);
   }
 
-  #addNotes({ path, access, hasSecretName }: OpenZnode, entry: ZnodeRecordOrSkippedEntry): void {
+  #addNotes({ path, access }: OpenZnode, entry: ZnodeRecordOrSkippedEntry): void {
     const hasData = !isSkippedEntry(entry) && (entry.stat?.dataLength ?? entry.data?.length ?? 0) > 0;
-    if (hasSecretName && hasData && (access.granted & Perms.READ) !== 0) addPath(this.#notes.readableSecrets, path);
+    if (hasData && (access.granted & Perms.READ) !== 0 && this.#suggestsSecret(path)) addPath(this.#notes.readableSecrets, path);
 
     const acl = findAcl(entry) ?? [];
     if (acl.length > 0 && acl.every(({ perms }) => (perms & Perms.ADMIN) === 0))
       addPath(this.#notes.withoutAdmin, path);
+  }
+
+  /** The report reads no data, so it knows neither a value nor a sibling's name. */
+  #suggestsSecret(path: string): boolean {
+    return isSecretValue(path, undefined, ORDINARY_SIBLINGS) || this.#scope.isSecretZnode?.(path) === true;
   }
 
   /** Makes the report incomplete if a finding about its root depends on permissions of the parent that are unknown. */

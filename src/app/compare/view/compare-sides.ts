@@ -1,7 +1,7 @@
 /** Names the two sides of a comparison. */
 
 import { isSecretZnode } from '../../values/view/hidden-secrets.ts';
-import { isMaskedName } from '#core/values/masks.ts';
+import { isSecretValue } from '#core/values/znode-secrets.ts';
 import { isPropertiesName } from '#core/values/properties-text.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import type { ComparisonSideKey } from './difference-selection.ts';
@@ -50,7 +50,7 @@ export function resolveSidePath({ source }: ComparisonSide, relative: string): s
 /** Returns the znode's path on the side where its name causes the most masks. Two compared roots can differ in that. */
 export function choosePathForMasks(sides: readonly ComparisonSide[], relative: string): string {
   const paths = sides.map((side) => resolveSidePath(side, relative));
-  return paths.find(isMaskedName) ?? paths.find(isPropertiesName) ?? relative;
+  return paths.find((path) => isSecretValue(path)) ?? paths.find(isPropertiesName) ?? paths[0] ?? relative;
 }
 
 export const isSecretOnAnySide = (sides: readonly ComparisonSide[], path: string): boolean =>

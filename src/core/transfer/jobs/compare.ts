@@ -15,6 +15,7 @@ import { getSubtreeRoot, openSubtreeForReading, type OpenedSubtree } from '../re
 import { compareNodeRecords, type NodeComparisonRules, type NodeRecord } from '../record.ts';
 import { assertComparable } from '../redaction/guard.ts';
 import type { TransferJobRun } from '../run.ts';
+import { SiblingTracker } from '../sibling-tracker.ts';
 import { asNodeRecord, isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { excludeStrayFiles } from '../stray-files.ts';
 import type { ValueComparer } from '../values/ports.ts';
@@ -63,7 +64,7 @@ export async function runCompareJob(
     areDifferences: counters,
     differing: new ComparedCounters(run.counters, roots),
   };
-  const valueRules = compareValues && { compareValues, comparer, roots: [...roots, ...[a, b].map(getSubtreeRoot)] };
+  const valueRules = compareValues && { compareValues, comparer, siblings: new SiblingTracker(), roots: [...roots, ...[a, b].map(getSubtreeRoot)] };
   const formats = { a: left.file?.metadata.format, b: right.file?.metadata.format };
   const storesNull = Object.values(formats).every((format) => format !== 'dir' && format !== 'properties');
 
@@ -71,6 +72,7 @@ export async function runCompareJob(
     storesNull ? adaptEntriesToTargetStorage(run, other, source.read(null)) : replaceNullData(source.read(null));
   const paired = markOmittedZnodes(pairZnodeEntriesByPath(read(left, b), read(right, a)), 'a', left.incompleteParents);
   for await (const pairs of markOmittedZnodes(paired, 'b', right.incompleteParents)) {
+    valueRules?.siblings.add(pairs.flatMap((pair) => [pair.a, pair.b].flatMap((entry) => asNodeRecord(entry) ?? [])));
     for (const pair of pairs) {
       await run.step();
       const implied = implyUnsupportedZnode(pair, formats);
@@ -101,6 +103,7 @@ const hasDifferentData = ({ action, differences }: JobNodeResult): boolean =>
 interface ValueRules {
   readonly compareValues: ValueComparer;
   readonly comparer: ZnodePairComparator;
+  readonly siblings: SiblingTracker;
   readonly roots: readonly string[];
 }
 
@@ -109,13 +112,13 @@ async function describeValues(
   run: TransferJobRun,
   pair: ZnodeEntryPair,
   item: JobNodeResult,
-  { compareValues, comparer, roots }: ValueRules,
+  { compareValues, comparer, siblings, roots }: ValueRules,
 ): Promise<JobNodeResult> {
   const { path } = pair;
   const a = asNodeRecord(pair.a);
   const b = asNodeRecord(pair.b);
   const absolutePaths = [...new Set(roots)].map((root) => toAbsolutePath(root, path));
-  const details = await run.control.slicer.run(compareValues({ path, absolutePaths, a, b }));
+  const details = await run.control.slicer.run(compareValues({ path, absolutePaths, a, b, siblings: siblings.getSiblings(path) }));
   if (a === null || b === null) return { ...item, ...details };
 
   const withEqualData = comparer.compare({ path, a: { ...a, data: b.data }, b }) ?? item;

@@ -3,24 +3,29 @@
  * the renamed subtrees in memory, and the second merges them into the other znodes, which it streams.
  */
 
-import { encodeUtf8 } from '../../base/utf8.ts';
+import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import type { HazardKind } from '../../model/hazards.ts';
 import { compareInTraversalOrder, toAbsolutePath } from '../../model/relative-path.ts';
 import { escapeNonAscii } from '../../model/report-json.ts';
 import { throwIfCancelled } from '../../tasks/cancel.ts';
 import { hasSecretInName, redactName } from '../../values/redaction/redact-name.ts';
 import { redactValue } from '../../values/redaction/redact-value.ts';
+import type { ZnodeSiblings } from '../../values/znode-secrets.ts';
 import { REDACTED_EXPORT_VERSION, type ExportHeader, type ExportTrailer } from '../format/layout.ts';
+import { LineSplitter } from '../format/line-splitter.ts';
+import { ExportLineProblem, parseExportLineJson, parseExportNode } from '../format/parse.ts';
 import { readExport } from '../format/read.ts';
 import { formatExportHeaderLine, formatExportNodeLine, formatExportTrailerLine } from '../format/write.ts';
 import type { ExportInput, ExportOutput, Sha256Hasher, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
+import { SiblingTracker } from '../sibling-tracker.ts';
 import type { ExportRedactionDeps } from './rules.ts';
 
 /** A znode under its redacted path. */
 interface PlacedRecord {
   readonly record: NodeRecord;
   readonly originalPath: string;
+  readonly siblings?: ZnodeSiblings;
 }
 
 /**
@@ -36,6 +41,7 @@ export async function redactExport(
 ): Promise<void> {
   const names = new PathRedactor();
   const renamed = await collectRenamedZnodes(input, names, tools, deps);
+  const siblings = new SiblingTracker();
   const writer = new RedactedExportWriter(output, tools, deps);
 
   const addRenamedBefore = (path: string | null): void => {
@@ -46,21 +52,40 @@ export async function redactExport(
     }
   };
 
+  // The latest batch is held back, because a sibling that shows what a znode is may follow it.
+  let pending: readonly NodeRecord[] = [];
   for await (const part of readExport(input, tools)) {
     if (part.kind === 'header') writer.addHeader(part.header, names.redact(part.header.root));
-    else if (part.kind === 'trailer') addRenamedBefore(null);
-    else
-      for (const record of part.nodes.filter(({ path }) => names.redact(path) === path)) {
-        addRenamedBefore(record.path);
-        writer.addNode({ record, originalPath: record.path });
-      }
+    if (part.kind === 'nodes') siblings.add(part.nodes);
+
+    for (const record of pending) {
+      if (names.redact(record.path) !== record.path) continue;
+      addRenamedBefore(record.path);
+      writer.addNode({ record, originalPath: record.path, siblings: siblings.getSiblings(record.path) });
+    }
+    pending = part.kind === 'nodes' ? part.nodes : [];
+    if (part.kind === 'trailer') addRenamedBefore(null);
 
     await writer.flush();
     if (part.kind === 'trailer') await writer.writeTrailer(part.trailer);
   }
 }
 
-/** Returns the znodes whose paths have a secret, in reverse traversal order. */
+const PERCENT_SIGN = 0x25;
+/** Matches the line of a znode with a URL-encoded name in its path. Only such a name can hold a secret. */
+const ENCODED_PATH_LINE = /^\{"path":"(?:[^"\\%]|\\.)*%/;
+
+/** Returns null for a damaged line, which the second pass reports. */
+function parseLine(line: string, tools: TransferPlatformUtils): NodeRecord | null {
+  try {
+    return parseExportNode(parseExportLineJson(line), tools.base64);
+  } catch (error) {
+    if (error instanceof ExportLineProblem) return null;
+    throw error;
+  }
+}
+
+/** Returns the znodes whose paths have a secret, in reverse traversal order. It parses no other line. */
 async function collectRenamedZnodes(
   input: ExportInput,
   names: PathRedactor,
@@ -68,11 +93,21 @@ async function collectRenamedZnodes(
   { signal }: ExportRedactionDeps,
 ): Promise<PlacedRecord[]> {
   const renamed: PlacedRecord[] = [];
-  for await (const part of readExport(input, tools)) {
+  const siblings = new SiblingTracker();
+  const splitter = new LineSplitter();
+
+  for await (const chunk of input.chunks()) {
     throwIfCancelled(signal);
-    for (const record of part.kind === 'nodes' ? part.nodes : []) {
+    for (const bytes of splitter.push(chunk)) {
+      const line = bytes.includes(PERCENT_SIGN) ? decodeUtf8(bytes) : '';
+      const record = ENCODED_PATH_LINE.test(line) ? parseLine(line, tools) : null;
+      if (record === null) continue;
+
       const path = names.redact(record.path);
-      if (path !== record.path) renamed.push({ record: { ...record, path }, originalPath: record.path });
+      if (path === record.path) continue;
+
+      siblings.add([record]);
+      renamed.push({ record: { ...record, path }, originalPath: record.path, siblings: siblings.getSiblings(record.path) });
     }
   }
   return renamed.sort((a, b) => compareInTraversalOrder(b.record.path, a.record.path));
@@ -119,10 +154,10 @@ class RedactedExportWriter {
     this.#deps.report.warn('secretsMayRemain', root);
   }
 
-  addNode({ record, originalPath }: PlacedRecord): void {
+  addNode({ record, originalPath, siblings }: PlacedRecord): void {
     const { report, isSecretZnode, onNode } = this.#deps;
     const absolute = toAbsolutePath(this.#roots.original, originalPath);
-    const value = record.data && redactValue(absolute, record.data, isSecretZnode(absolute));
+    const value = record.data && redactValue(absolute, record.data, isSecretZnode(absolute), siblings);
     const data = value?.data ?? null;
     const dataLength = data?.length ?? 0;
 

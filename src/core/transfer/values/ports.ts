@@ -3,6 +3,7 @@
 import type { IgnoredField } from '../../model/ignored-fields.ts';
 import type { ValueDetails } from '../../model/value-details.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
+import type { ZnodeSiblings } from '../../values/znode-secrets.ts';
 import type { NodeRecord } from '../record.ts';
 
 /** A znode whose data differs, or which only one side has. */
@@ -13,6 +14,7 @@ export interface ComparedValues {
   readonly absolutePaths: readonly string[];
   readonly a: NodeRecord | null;
   readonly b: NodeRecord | null;
+  readonly siblings?: ZnodeSiblings | undefined;
 }
 
 export type ValueComparer = (values: ComparedValues) => TimeSlicedTask<ValueDetails>;

@@ -3,10 +3,9 @@
 import { sliceText } from '../../base/slice-text.ts';
 import { IgnoredFieldMatcher } from '../../model/ignored-fields.ts';
 import type { ListedSetting, SettingTexts } from '../../model/value-details.ts';
-import { isMaskedName } from '../../values/masks.ts';
-import { chooseSyntaxName } from './copy-settings.ts';
 import { listLines } from './list-lines.ts';
 import { listSettings } from './list-settings.ts';
+import { toMaskedZnode } from './masked-znode.ts';
 import type { PatchRequest, ValueComparer } from './ports.ts';
 
 /** A znode beyond one of these limits is listed as one row. */
@@ -37,10 +36,11 @@ const toRow = ({ unmasked, ...setting }: ListedSetting): ListedSetting => ({
 export function createRowComparer(): ValueComparer {
   let room = MAX_LISTED_SETTINGS;
 
-  return function* compareForRows({ a, b, absolutePaths }) {
+  return function* compareForRows(values) {
+    const { a, b } = values;
     if (a === null || b === null) return {};
 
-    const znode = { name: chooseSyntaxName(absolutePaths), isSecret: absolutePaths.some(isMaskedName) };
+    const znode = toMaskedZnode(values);
     const details = yield* listSettings(a.data, b.data, znode);
     if (details.settings === undefined) return details;
     if (details.settings.length > Math.min(room, MAX_LISTED_SETTINGS_OF_ZNODE)) return { wholeValueReason: 'tooMany' };
@@ -61,9 +61,9 @@ const withoutSecrets = ({ id: _id, unmasked: _unmasked, ...masked }: ListedSetti
 export function createPatchComparer({ patch, ignoredFields, isSecretPath }: PatchOptions): ValueComparer {
   const ignored = new IgnoredFieldMatcher(ignoredFields);
 
-  return function* compareForPatch({ path, a, b, absolutePaths }) {
-    const isSecret = absolutePaths.some((each) => isMaskedName(each) || isSecretPath(each));
-    const znode = { name: chooseSyntaxName(absolutePaths), isSecret };
+  return function* compareForPatch(values) {
+    const { path, a, b } = values;
+    const znode = toMaskedZnode(values, isSecretPath);
     const toLines = () => (patch ? listLines(a?.data ?? null, b?.data ?? null, znode) : {});
     if (a === null || b === null) return toLines();
 

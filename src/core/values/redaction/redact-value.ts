@@ -2,7 +2,7 @@
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
-import { decodeValueForTextEditing } from '../editable-text.ts';
+import { toEditableText } from '../editable-text.ts';
 import { decodeValueLayers } from '../decode-value.ts';
 import { isNeverSecret } from '../readable-settings.ts';
 import { detectTextKind } from '../text-kind.ts';
@@ -27,7 +27,8 @@ export function redactValue(path: string, data: Uint8Array, isSecret: boolean, s
   if (data.length === 0) return { data, outcome: 'unchanged' };
 
   // Base64 around a damaged or oversized layer is text, but hides what is inside.
-  const editable = decodeValueLayers(data).stopped === null ? decodeValueForTextEditing(data) : null;
+  const opened = decodeValueLayers(data);
+  const editable = opened.stopped === null ? toEditableText(opened) : null;
   if (editable === null) return EMPTIED;
 
   const { text, encode } = editable;

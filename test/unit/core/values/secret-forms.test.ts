@@ -45,10 +45,15 @@ function plant(name: string, value: string, skipped: RegExp = /^$/): Znodes {
     .flatMap(([parent, znodes]) => znodes.map(([path, text]) => [`${parent} 1/${path}`, text] as const));
 }
 
+function createTree(znodes: Znodes) {
+  const parents = znodes.flatMap(([path]) => Array.from(path.matchAll(/\//g), ({ index }) => path.slice(0, index)));
+  return createApp(new Map([...parents.map((path) => [path, ''] as const), ...znodes])).at();
+}
+
 async function exportRedacted(znodes: Znodes): Promise<Znodes> {
   const to = new MemoryExportFile();
   const redaction = { isSecretZnode: () => false };
-  await runTransferJob({ kind: 'export', from: createApp(znodes).at(), to, redaction });
+  await runTransferJob({ kind: 'export', from: createTree(znodes), to, redaction });
 
   const lines = decodeUtf8(to.bytes).match(/.+/g)!;
   return lines.map((line) => JSON.parse(line) as Record<string, string>).map(({ path = '', text = '' }) => [path, text]);
@@ -56,10 +61,12 @@ async function exportRedacted(znodes: Znodes): Promise<Znodes> {
 
 async function patch(before: Znodes, after: Znodes): Promise<Znodes> {
   const compareValues = createPatchComparer({ patch: true, ignoredFields: [], isSecretPath: () => false });
-  const [a, b] = [createApp(before).at(), createApp(after).at()];
+  const [a, b] = [createTree(before), createTree(after)];
   const { items } = await runTransferJob({ kind: 'compare', a, b, compareValues });
   return items.map(({ path, settings, lines }) => [path, JSON.stringify({ settings, lines })]);
 }
+
+const listLeaks = (shown: Znodes): Znodes => shown.filter(([, text]) => text.includes(MARK));
 
 const maskInWindow = (path: string, text: string): string =>
   maskHiddenSecrets(text, { isWholeValue: isSecretZnode(undefined, path), path });
@@ -77,10 +84,11 @@ async function showEverywhere(znodes: Znodes): Promise<Znodes> {
     'patch of new znodes': await patch([], znodes),
     patch: await patch(changed, znodes),
   };
+  const planted = listLeaks(znodes).map(([path]) => path);
+  for (const shown of Object.values(surfaces)) expect(shown.map(([path]) => path)).toEqual(expect.arrayContaining(planted));
+
   return Object.entries(surfaces).flatMap(([name, shown]) => shown.map(([path, text]) => [`${name}: ${path}`, text] as const));
 }
-
-const listLeaks = (shown: Znodes): Znodes => shown.filter(([, text]) => text.includes(MARK));
 
 /** A login is a single value, and never a list. */
 const LISTS = /list/;
@@ -165,7 +173,8 @@ describe('an ordinary setting keeps its value', () => {
     ['docs.title', 'Basic RabbitMQ'],
   ])('%s = %s, in every syntax and layout', async (name, value) => {
     const znodes = plant(name, value, LISTS);
-    expect(await exportRedacted(znodes)).toEqual(expect.arrayContaining(znodes));
+    const exported = new Map(await exportRedacted(znodes));
+    expect(znodes.filter(([path, text]) => exported.get(path) !== text)).toEqual([]);
   });
 
   test.each<Znodes[number]>([
