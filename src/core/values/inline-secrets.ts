@@ -11,7 +11,8 @@ const PASSWORD_AFTER_EMAIL = /:\\?\/\\?\/[\w.+-]{1,200}@[\w.-]{1,200}\\?:(?!\d{1
 /** Captures a password with a slash, as in `s3a://id:a/b@bucket`, but not a port with a path. */
 const PASSWORD_WITH_SLASH = /:\\?\/\\?\/[\w.-]{2,200}\\?:(?!\d{1,5}\/)([\w+=-]{1,200}\/[\w+=/-]{1,200})@\w/dg;
 /** Captures the password of a ShardingSphere user without a named host, such as `my-app@%:pw1` or `- app@:pw1`. */
-const ANY_HOST_PASSWORD = /(?:\w@[\d.]{0,20}%|^ {0,200}- ["']?[\w.-]{1,200}@)\\?:((?:[^\s"'<,\]]|[,\]](?![\s"']|$)|<(?!\/))+)/dgm;
+const ANY_HOST_PASSWORD =
+  /(?:\w@[\d.]{0,20}%|^ {0,200}- ["']?[\w.-]{1,200}@)\\?:((?:[^\s"'<,\]]|[,\]](?![\s"']|$)|<(?!\/))+)/dgm;
 /** Matches the start of the list `users`, in which any `user@host:` precedes a password. */
 const USER_LIST = /users(?:\[\d+\])?\\?["']?\s{0,9}[:=>]/g;
 /** Captures the password of the list's next user, after any punctuation, tags and comments. */
@@ -19,7 +20,8 @@ const LISTED_PASSWORD = new RegExp(
   String.raw`(?:[\s[,"'\\]|- |<\/?\w+>|#(?= *- )|#.*\n){0,400}${USER_AT_HOST.source}((?:[^\s"'<,\]\\]|\\[^"]|[,\]](?![\s"']|$)|<(?!\/))*)`,
   'dy',
 );
-const PRIVATE_KEY = /PRIVATE KEY(?: BLOCK)?-----(?<=BEGIN [A-Z ]{0,40}-----)\s{0,200}([\w+/\\](?:[\w+/=\\\s:,]|-(?!-)){0,65536})/dg;
+const PRIVATE_KEY =
+  /PRIVATE KEY(?: BLOCK)?-----(?<=BEGIN [A-Z ]{0,40}-----)\s{0,200}([\w+/\\](?:[\w+/=\\\s:,]|-(?!-)){0,65536})/dg;
 /** Matches the password in a DSN of Go's MySQL driver, such as `root:pw1@tcp(db:3306)/shop` or `root:pw1@/shop`. */
 const DSN_PASSWORD = /(?<=\w\\?:)(?!\\?\/\\?\/)[^\s"']{1,200}?(?=@(?:(?:tcp[46]?|unix|cloudsql)\(|\/\w))/g;
 /** Captures the password in `jdbc:oracle:thin:scott/pw1@db:1521:shop`. */
@@ -127,7 +129,7 @@ export const findMatches = (text: string, pattern: RegExp): SecretSpan[] =>
 function* findInUserLists(text: string): Generator<SecretSpan> {
   let end = 0;
   for (const { index, 0: lead } of text.matchAll(USER_LIST)) {
-    for (let at = index + lead.length; at >= end; ) {
+    for (let at = index + lead.length; at >= end;) {
       LISTED_PASSWORD.lastIndex = at;
       const match = LISTED_PASSWORD.exec(text);
       if (match === null) break;
@@ -138,7 +140,11 @@ function* findInUserLists(text: string): Generator<SecretSpan> {
   }
 }
 
-export function* findInSpacedLines(text: string, names: readonly HintedName[], isSecret: SecretTest): Generator<FoundSecret> {
+export function* findInSpacedLines(
+  text: string,
+  names: readonly HintedName[],
+  isSecret: SecretTest,
+): Generator<FoundSecret> {
   for (const { nameStart } of names) {
     const match = matchAt(SPACED_SETTING, text, nameStart);
     const [, name = '', lastPart = ''] = match ?? [];
@@ -146,7 +152,11 @@ export function* findInSpacedLines(text: string, names: readonly HintedName[], i
   }
 }
 
-export function* findInlineSecrets(text: string, names: readonly HintedName[], isSecret: SecretTest): Generator<FoundSecret> {
+export function* findInlineSecrets(
+  text: string,
+  names: readonly HintedName[],
+  isSecret: SecretTest,
+): Generator<FoundSecret> {
   for (const [hint, pattern] of PATTERNS) if (hint.test(text)) yield* findMatches(text, pattern);
   if (text.includes('@')) yield* findInUserLists(text);
   yield* findInSql(text);

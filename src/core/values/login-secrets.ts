@@ -88,7 +88,9 @@ export function* findLogins(
   isProperties: boolean,
   locate: (named: NamedValue) => SecretSpan | null,
 ): Generator<SecretSpan> {
-  const names = hinted.filter(memoizeByName((name) => mayNameLogin(name) || JAAS_USER.test(name) || NESTED_NAME.test(name)));
+  const names = hinted.filter(
+    memoizeByName((name) => mayNameLogin(name) || JAAS_USER.test(name) || NESTED_NAME.test(name)),
+  );
   if (names.length === 0) return;
 
   yield* findNamedLogins(text, listNamedValues(text, names), locate);

@@ -9,7 +9,8 @@ export const LOGIN_NAME_HINT = /digest|auth|key|identity|salt|cookie|licen[cs]e|
 const CREDENTIAL_NAME =
   /(?:auth ?payload|auth ?user ?info|masterauth|access ?key ?id|identity value|erlang cookie|(?:^| )salt)$|azure account key /;
 /** Matches a name for the material of a key, such as `aes-key-value` or a kubeconfig's `client-key-data`. */
-const KEY_MATERIAL_NAME = /(?:^| |client)key (?:value|data|content|material|string|bytes|base64|hex|pem)$|clientkeydata$/;
+const KEY_MATERIAL_NAME =
+  /(?:^| |client)key (?:value|data|content|material|string|bytes|base64|hex|pem)$|clientkeydata$/;
 /** Matches `digest`, `superDigest`, `authInfo` or ClickHouse's `identity`. These may also hold a checksum or a name. */
 const LOGIN_NAME = /(?:^| )(?:digest|auth ?info|auth data|identity)$/;
 /** Matches `redis.auth`, but not the `client-auth` of TLS, or a switch such as `requireAuth`. */

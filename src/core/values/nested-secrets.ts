@@ -162,7 +162,8 @@ function* findValuesBeforeNames(text: string, labels: readonly HintedName[]): Ge
     searched = nameStart;
 
     const span = valueStart === null ? null : locateOnlyValue(text.slice(valueStart, fieldStart));
-    if (valueStart !== null && span !== null) yield { start: valueStart + span.start, end: valueStart + span.end, name };
+    if (valueStart !== null && span !== null)
+      yield { start: valueStart + span.start, end: valueStart + span.end, name };
   }
 }
 
@@ -232,8 +233,12 @@ export function* findIndirectValues(
 ): Generator<FoundSecret> {
   if (isXml(text)) yield* findInXml(text, isSecret);
 
-  const follows = (field: RegExp) => ({ name, nameStart }: HintedName) => matchAt(field, text, nameStart) !== null && isSecret(name);
-  if (names.some(follows(AFTER_NAME_PROPERTY)) && PROPERTY_PAIR_HINT.test(text)) yield* findInPropertyPairs(text, isSecret);
+  const follows =
+    (field: RegExp) =>
+    ({ name, nameStart }: HintedName) =>
+      matchAt(field, text, nameStart) !== null && isSecret(name);
+  if (names.some(follows(AFTER_NAME_PROPERTY)) && PROPERTY_PAIR_HINT.test(text))
+    yield* findInPropertyPairs(text, isSecret);
 
   const labels = names.filter(follows(AFTER_NAME_FIELD));
   yield* findValuesAfterNames(text, labels);

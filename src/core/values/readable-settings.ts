@@ -74,7 +74,9 @@ export const isBooleanText = (text: string): boolean => BOOLEAN.test(text.trim()
 /** Whether a value is no secret under any name: a boolean, a redaction's placeholder, or a reference. */
 export function isNeverSecret(text: string): boolean {
   const value = text.trim();
-  return BOOLEAN.test(value) || isPlaceholder(value) || (value.length < 200 && REFERENCES.some((each) => each.test(value)));
+  return (
+    BOOLEAN.test(value) || isPlaceholder(value) || (value.length < 200 && REFERENCES.some((each) => each.test(value)))
+  );
 }
 
 /**

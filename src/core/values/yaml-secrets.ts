@@ -62,7 +62,7 @@ function* readLines(text: string, hint: RegExp, isIdle: () => boolean): Generato
   const hints = new RegExp(hint, 'gi');
   const lines = new RegExp(YAML_LINE);
 
-  for (let position = 0; ; ) {
+  for (let position = 0; ;) {
     hints.lastIndex = position;
     const hinted = isIdle() ? hints.exec(text)?.index : position;
     if (hinted === undefined) return;

@@ -80,4 +80,6 @@ export function isSecretValue(path: string, text?: string, siblings = UNKNOWN_SI
  * `findMaskedSpans`, which covers the rest, such as the login in a znode named `digest`.
  */
 export const isSecretPath = (path: string, siblings = UNKNOWN_SIBLINGS): boolean =>
-  isProductSecret(path, '') || isSecretByName(path, undefined, siblings) || isSecretBySibling(path, undefined, siblings);
+  isProductSecret(path, '') ||
+  isSecretByName(path, undefined, siblings) ||
+  isSecretBySibling(path, undefined, siblings);

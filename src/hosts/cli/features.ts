@@ -7,6 +7,9 @@ import type { CliCommandRegistration } from '#app/shared/cli/registration.ts';
 import { BASIC_COMMAND_USAGES } from '#features/console/service/commands/basic-usages.ts';
 import type { ParsedCompletionCommand } from './completion/register.ts';
 
+const loadSecretPathTest = async (dataDirectory: string) =>
+  (await import('#features/lenses/node/secret-paths.ts')).loadSecretPathTest(dataDirectory);
+
 /** A test checks that `names` are exactly the commands that the registration defines. */
 const COMMANDS = [
   { names: ['open'], load: async () => (await import('./host-commands.ts')).openCommandRegistration },
@@ -42,7 +45,10 @@ const COMMANDS = [
   { names: ['sessions', 'who'], load: async () => (await import('#features/sessions/cli/register.ts')).sessionsCli },
   { names: ['top'], load: async () => (await import('#features/traffic/cli/register.ts')).trafficCli },
   { names: ['locks'], load: async () => (await import('#features/coordination/cli/register.ts')).coordinationCli },
-  { names: ['find', 'du', 'acl'], load: async () => (await import('#features/search/cli/register.ts')).searchCli },
+  {
+    names: ['find', 'du', 'acl'],
+    load: async () => (await import('#features/search/cli/register.ts')).createSearchCli(loadSecretPathTest),
+  },
   { names: ['lens'], load: async () => (await import('#features/lenses/cli/register.ts')).lensesCli },
   {
     names: ['check', 'monitor', 'rules'],

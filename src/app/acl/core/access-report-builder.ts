@@ -146,7 +146,8 @@ export class AccessReportBuilder {
 
   #addNotes({ path, access }: OpenZnode, entry: ZnodeRecordOrSkippedEntry): void {
     const hasData = !isSkippedEntry(entry) && (entry.stat?.dataLength ?? entry.data?.length ?? 0) > 0;
-    if (hasData && (access.granted & Perms.READ) !== 0 && this.#suggestsSecret(path)) addPath(this.#notes.readableSecrets, path);
+    if (hasData && (access.granted & Perms.READ) !== 0 && this.#suggestsSecret(path))
+      addPath(this.#notes.readableSecrets, path);
 
     const acl = findAcl(entry) ?? [];
     if (acl.length > 0 && acl.every(({ perms }) => (perms & Perms.ADMIN) === 0))

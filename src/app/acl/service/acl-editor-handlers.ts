@@ -22,6 +22,7 @@ import {
   type SessionIdentityLookupDeps,
 } from '../../connections/service/identities.ts';
 import { reportNodeProgress } from '../../znodes/service/deletion-service.ts';
+import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
 import { reportAccess } from './report-access.ts';
 import { groupZnodesByAcl } from './scan-acls.ts';
 
@@ -41,6 +42,7 @@ export interface AclEditorDeps extends JobSessionDeps {
   readonly sources: NodeSourceRegistry;
   readonly identityDeps: SessionIdentityLookupDeps;
   readonly tasks: TaskManager;
+  readonly hooks: AppLifecycleHooks;
   readonly emit: ServiceEventEmitFn;
 }
 
@@ -90,7 +92,8 @@ export function createAclEditorHandlers(
     'acl.report': (params, { signal }) =>
       runScan(deps, params, signal, (source, onProgress, control) => {
         const counts = createEmptyScanCounts();
-        return reportAccess({ source, control, counts, onStep: () => onProgress(counts.nodes) }, params.path);
+        const context = { source, control, counts, onStep: () => onProgress(counts.nodes) };
+        return reportAccess(context, params.path, deps.hooks.loadRedactionRules);
       }),
     async 'acl.identities'({ connectionId }) {
       return toIdentitiesReply(await getSessionIdentities(deps.identityDeps, deps.connections.get(connectionId)));

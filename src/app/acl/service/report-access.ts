@@ -2,6 +2,7 @@
 
 import { getParentPath, isInSubtree } from '#core/model/znode-path.ts';
 import { isSystemPath } from '#core/transfer/path-guards.ts';
+import type { RedactionRules } from '#core/transfer/redaction/rules.ts';
 import { scanSubtree, type ScanContext, type ScanSource } from '../../shared/service/znodes/scan-source.ts';
 import type { AccessReport } from '../contract/access-report.ts';
 import { AccessReportBuilder, type AccessReportScope } from '../core/access-report-builder.ts';
@@ -17,8 +18,15 @@ async function readParent(source: ScanSource, chroot: string, path: string): Pro
   return 'outside';
 }
 
-/** @throws The errors of `scanSubtree`. */
-export async function reportAccess(context: ScanContext, path: string): Promise<AccessReport> {
+/**
+ * @param loadRules Loads the secrets of the custom lenses. They only add to a note, so an invalid lens is no failure.
+ * @throws The errors of `scanSubtree`.
+ */
+export async function reportAccess(
+  context: ScanContext,
+  path: string,
+  loadRules?: () => Promise<RedactionRules>,
+): Promise<AccessReport> {
   const { source } = context;
   const client = await source.endpoint?.client();
   const chroot = client?.chroot ?? source.exportedRoot ?? '';
@@ -27,7 +35,8 @@ export async function reportAccess(context: ScanContext, path: string): Promise<
 
   const parent = await readParent(source, chroot, path);
   const scope = { path, parent, isPartial: source.isPartial === true, isSystem: isSystem(path) };
-  const builder = new AccessReportBuilder(scope);
+  const rules = await loadRules?.().catch(() => undefined);
+  const builder = new AccessReportBuilder({ ...scope, isSecretZnode: rules?.isSecretZnode });
   await scanSubtree(context, path, ACL_FIELDS, (each, entry) => {
     // The exports of other tools may contain /zookeeper.
     if (scope.isSystem || !isSystem(each)) builder.add(each, entry);

@@ -22,7 +22,8 @@ export function useChildValueText(): (connectionId: string, path: string, summar
     const { hideSecrets } = app.settings;
     if (value.kind === 'none') return describe(stat?.numChildren ? count('node.children.wide', stat.numChildren) : '');
     if (value.kind !== 'text') return describe(t(`node.children.${value.kind}`));
-    if (hideSecrets && isSecretZnode(connectionId, path) && !isPlaceholder(value.text)) return describe(t('value.secrets.brief'));
+    if (hideSecrets && isSecretZnode(connectionId, path) && !isPlaceholder(value.text))
+      return describe(t('value.secrets.brief'));
     return {
       text: escapeValueForDisplay(hideSecrets ? (value.masked ?? value.text) : value.text),
       isDescription: false,

@@ -46,7 +46,9 @@ const rows = computed(() => {
     escapeForDisplay(key),
     ...names.map((name) => {
       const cell = cells.get(name) ?? '';
-      const masked = hidesSecrets ? maskCell(`/${path.replace(/[.[]/g, '/').replaceAll(']', '')}/${key}`, name, cells) : cell;
+      const masked = hidesSecrets
+        ? maskCell(`/${path.replace(/[.[]/g, '/').replaceAll(']', '')}/${key}`, name, cells)
+        : cell;
       return escapeForDisplay(masked.replace(/\s+/g, ' '));
     }),
   ]);

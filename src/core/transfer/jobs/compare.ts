@@ -64,7 +64,12 @@ export async function runCompareJob(
     areDifferences: counters,
     differing: new ComparedCounters(run.counters, roots),
   };
-  const valueRules = compareValues && { compareValues, comparer, siblings: new SiblingTracker(), roots: [...roots, ...[a, b].map(getSubtreeRoot)] };
+  const valueRules = compareValues && {
+    compareValues,
+    comparer,
+    siblings: new SiblingTracker(),
+    roots: [...roots, ...[a, b].map(getSubtreeRoot)],
+  };
   const formats = { a: left.file?.metadata.format, b: right.file?.metadata.format };
   const storesNull = Object.values(formats).every((format) => format !== 'dir' && format !== 'properties');
 
@@ -118,7 +123,9 @@ async function describeValues(
   const a = asNodeRecord(pair.a);
   const b = asNodeRecord(pair.b);
   const absolutePaths = [...new Set(roots)].map((root) => toAbsolutePath(root, path));
-  const details = await run.control.slicer.run(compareValues({ path, absolutePaths, a, b, siblings: siblings.getSiblings(path) }));
+  const details = await run.control.slicer.run(
+    compareValues({ path, absolutePaths, a, b, siblings: siblings.getSiblings(path) }),
+  );
   if (a === null || b === null) return { ...item, ...details };
 
   const withEqualData = comparer.compare({ path, a: { ...a, data: b.data }, b }) ?? item;

@@ -107,7 +107,11 @@ async function collectRenamedZnodes(
       if (path === record.path) continue;
 
       siblings.add([record]);
-      renamed.push({ record: { ...record, path }, originalPath: record.path, siblings: siblings.getSiblings(record.path) });
+      renamed.push({
+        record: { ...record, path },
+        originalPath: record.path,
+        siblings: siblings.getSiblings(record.path),
+      });
     }
   }
   return renamed.sort((a, b) => compareInTraversalOrder(b.record.path, a.record.path));

@@ -25,7 +25,9 @@ const LIST_INDEX = /^\[\d+\]$/;
  * and masking it would hint at a password that contains the same word.
  */
 function listHiddenWords(sides: readonly MaskableText[], words: ReadonlySet<string>): string[] {
-  const masked = sides.flatMap(listSecrets).flatMap((secret) => secret.match(WORD)?.filter((word) => words.has(word)) ?? []);
+  const masked = sides
+    .flatMap(listSecrets)
+    .flatMap((secret) => secret.match(WORD)?.filter((word) => words.has(word)) ?? []);
   if (masked.length === 0) return [];
 
   const visible = new Set(sides.flatMap((side) => sliceMasked(side).match(WORD) ?? []));

@@ -12,6 +12,7 @@ export function toMaskedZnode(
 ): MaskedZnode {
   return {
     name: chooseSyntaxName(absolutePaths) || (absolutePaths[0] ?? ''),
-    isSecret: (text) => absolutePaths.some((path) => isSecretPath?.(path) === true || isSecretValue(path, text, siblings)),
+    isSecret: (text) =>
+      absolutePaths.some((path) => isSecretPath?.(path) === true || isSecretValue(path, text, siblings)),
   };
 }

@@ -23,7 +23,12 @@ const EMPTIED: RedactedValue = { data: EMPTY_BYTES, outcome: 'emptied' };
  * @param path The znode's absolute path.
  * @param isSecret Whether the whole value is a secret, because a custom lens says so.
  */
-export function redactValue(path: string, data: Uint8Array, isSecret: boolean, siblings?: ZnodeSiblings): RedactedValue {
+export function redactValue(
+  path: string,
+  data: Uint8Array,
+  isSecret: boolean,
+  siblings?: ZnodeSiblings,
+): RedactedValue {
   if (data.length === 0) return { data, outcome: 'unchanged' };
 
   // Base64 around a damaged or oversized layer is text, but hides what is inside.

@@ -39,7 +39,12 @@ function maskAlertSecrets(alert: AlertTransition['alert']): AlertTransition['ale
   const facts = Object.entries(alert.facts).map(
     ([name, value]) => [name, typeof value === 'string' ? maskSecrets(value) : value] as const,
   );
-  return { ...alert, key: maskSecrets(alert.key), paths: alert.paths.map(maskSecrets), facts: Object.fromEntries(facts) };
+  return {
+    ...alert,
+    key: maskSecrets(alert.key),
+    paths: alert.paths.map(maskSecrets),
+    facts: Object.fromEntries(facts),
+  };
 }
 
 /**

@@ -204,6 +204,8 @@ const NOT_A_SECRET = /^(?:null|true|false|\[hidden\]|<hidden>|\[REDACTED\]|,)?$/
 /** The rest of an unquoted password that contains punctuation. It does not extend into the next `name=value`. */
 const PASSWORD_TAIL = /(?:[,;}](?![\s"]|$|[\w.-]{1,200}=)[^\s,;}"]*){1,100}/y;
 const REDACTED_AFTER_ARROW = /^> ?\\?["']?\[REDACTED\]/;
+/** Matches a login whose password a pattern has removed. Its user helps to diagnose, and stays. */
+const REDACTED_LOGIN = /^\\?["']?(?:digest:)?[^\s:"']{1,200}:\[REDACTED\](?![^\s"'\\])/;
 const KEY_BEGIN = /BEGIN [A-Z\d ]{0,20}PRIVATE KEY/;
 const KEY_END = /END [A-Z\d ]{0,20}PRIVATE KEY/;
 const KEY_BODY = /[A-Za-z\d+/=]{40,}/g;
@@ -354,6 +356,7 @@ export class LogRedactor {
       const end = findPasswordEnd(text, span);
       // The value after `=>` has already been removed.
       if (end <= start || REDACTED_AFTER_ARROW.test(text.slice(start, start + 14))) continue;
+      if (isRedactedLogin(text.slice(start, end))) continue;
       const isKey = text.slice(Math.max(0, start - 20), start).includes('KEY-----');
       result += text.slice(position, start) + this.mask(text.slice(start, end), isKey ? null : 'password');
       position = end;
@@ -385,6 +388,9 @@ function opensSecretElement(text: string, isInSecretSetting: boolean): boolean {
   if (element === 'value') return isInSecretSetting;
   return element === 'identity' || isSecretName(element);
 }
+
+const isRedactedLogin = (value: string): boolean =>
+  REDACTED_LOGIN.test(value) && !mayContainSecret(value.replace(REDACTED_LOGIN, ''));
 
 function findPasswordEnd(text: string, { start, end }: SecretSpan): number {
   if (/^(?:\\?["']|\[|\{[\s"])/.test(text.slice(start, start + 2))) return end;

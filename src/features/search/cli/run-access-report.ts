@@ -12,6 +12,7 @@ import type { ScanContext } from '#app/shared/service/znodes/scan-source.ts';
 import { formatCount } from '#core/base/units.ts';
 import { formatIncompleteLines } from '#core/model/completeness.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
+import type { RedactionRules } from '#core/transfer/redaction/rules.ts';
 import type { AccessCommandArguments } from './command.ts';
 
 const MAX_PRINTED_PATHS = 10;
@@ -72,8 +73,9 @@ export async function runAccessReport(
   path: string,
   { check, user }: AccessCommandArguments,
   json: boolean,
+  loadRules?: () => Promise<RedactionRules>,
 ): Promise<{ readonly output: string; readonly exitCode: number }> {
-  const whole = maskReportPaths(await reportAccess(context, path));
+  const whole = maskReportPaths(await reportAccess(context, path, loadRules));
   const report = user === undefined ? whole : filterReportByUser(whole, user);
   const hasFailed = check && (countFindings(report) > 0 || report.incomplete.length > 0);
   return { output: json ? toJsonOutputLine(report) : formatAccessReport(report), exitCode: hasFailed ? 1 : 0 };

@@ -38,6 +38,7 @@ import {
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { openEnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { SearchHit } from '../contract.ts';
+import type { RedactionRules } from '#core/transfer/redaction/rules.ts';
 import type { SearchCommand } from './command.ts';
 import {
   parseSearchFilters,
@@ -63,6 +64,7 @@ export interface RunSearchOptions extends OpenEnsembleDeps {
   readonly stdout: NodeJS.WritableStream;
   readonly reportError: ErrorReporter;
   readonly signal: AbortSignal;
+  readonly loadSecretRules?: () => Promise<RedactionRules>;
 }
 
 /** Runs `zooscope find`, `du` or `acl` and returns the exit code. */
@@ -149,7 +151,7 @@ async function scanAndPrint(
   queryContext: ServerQueryDeps | null,
   filter: NodeFilter,
   control: JobController,
-  { command, stdout, stderr }: RunSearchOptions,
+  { command, stdout, stderr, loadSecretRules }: RunSearchOptions,
 ): Promise<number> {
   const {
     task,
@@ -179,7 +181,7 @@ async function scanAndPrint(
   if (task.verb === 'acl') {
     const { output, exitCode } = await (
       await import('./run-access-report.ts')
-    ).runAccessReport(context, path, task, json);
+    ).runAccessReport(context, path, task, json, loadSecretRules);
     lines.push(output);
     await flush();
     return exitCode;

@@ -56,7 +56,9 @@ async function exportRedacted(znodes: Znodes): Promise<Znodes> {
   await runTransferJob({ kind: 'export', from: createTree(znodes), to, redaction });
 
   const lines = decodeUtf8(to.bytes).match(/.+/g)!;
-  return lines.map((line) => JSON.parse(line) as Record<string, string>).map(({ path = '', text = '' }) => [path, text]);
+  return lines
+    .map((line) => JSON.parse(line) as Record<string, string>)
+    .map(({ path = '', text = '' }) => [path, text]);
 }
 
 async function patch(before: Znodes, after: Znodes): Promise<Znodes> {
@@ -85,9 +87,12 @@ async function showEverywhere(znodes: Znodes): Promise<Znodes> {
     patch: await patch(changed, znodes),
   };
   const planted = listLeaks(znodes).map(([path]) => path);
-  for (const shown of Object.values(surfaces)) expect(shown.map(([path]) => path)).toEqual(expect.arrayContaining(planted));
+  for (const shown of Object.values(surfaces))
+    expect(shown.map(([path]) => path)).toEqual(expect.arrayContaining(planted));
 
-  return Object.entries(surfaces).flatMap(([name, shown]) => shown.map(([path, text]) => [`${name}: ${path}`, text] as const));
+  return Object.entries(surfaces).flatMap(([name, shown]) =>
+    shown.map(([path, text]) => [`${name}: ${path}`, text] as const),
+  );
 }
 
 /** A login is a single value, and never a list. */
@@ -130,7 +135,10 @@ describe('a secret is hidden on every surface, in every syntax and layout', () =
   test.each([
     ['access/uuid/1', `ATTACH USER ann IDENTIFIED WITH plaintext_password BY '${MARK}';\n`],
     ['access/uuid/1', `ATTACH USER ann IDENTIFIED WITH sha256_hash BY '${MARK}' SALT '${MARK}';\n`],
-    ['ddl/query-1', `version: 5\nquery: CREATE TABLE t ENGINE = MySQL(\\'db:3306\\', \\'root\\', \\'a\\\\\\' ${MARK}\\')\n`],
+    [
+      'ddl/query-1',
+      `version: 5\nquery: CREATE TABLE t ENGINE = MySQL(\\'db:3306\\', \\'root\\', \\'a\\\\\\' ${MARK}\\')\n`,
+    ],
     ['rules', `- !AUTHORITY\n  users:\n  - root@localhost:1234\n  # The application\n  - app@db.test:${MARK}\n`],
     ['rules', `{"users": ["root@localhost:1", "app@db.test:${MARK}"]}`],
     ['users[0]', `root@localhost:${MARK}`],
@@ -216,9 +224,10 @@ describe('an ordinary setting keeps its value', () => {
   });
 
   test('a patch shows a key whose word is also part of a password', async () => {
-    const [shown] = await patch([['app', 'password=redis-2026\n']], [['app', 'password=redis-2026\nredis.host=a\n']]).then(
-      (all) => all.filter(([path]) => path === 'app'),
-    );
+    const [shown] = await patch(
+      [['app', 'password=redis-2026\n']],
+      [['app', 'password=redis-2026\nredis.host=a\n']],
+    ).then((all) => all.filter(([path]) => path === 'app'));
     expect(shown?.[1]).toContain('"key":"redis.host"');
   });
 });
@@ -256,7 +265,13 @@ test('the detector knows each path that a built-in lens marks as secret', () => 
 test('the access report notes the secrets that names and the paths of lenses show', () => {
   const secrets = ['/a/config/users/ann', '/a/custom', '/a/digest', '/a/password', '/a/security.json'];
   const isSecretZnode = (path: string): boolean => path === '/a/custom';
-  const builder = new AccessReportBuilder({ path: '/a', parent: null, isPartial: false, isSystem: false, isSecretZnode });
+  const builder = new AccessReportBuilder({
+    path: '/a',
+    parent: null,
+    isPartial: false,
+    isSystem: false,
+    isSecretZnode,
+  });
   const entry = { path: '', kind: 'persistent', aclMasked: false, ttlMs: null, stat: null, changed: false } as const;
 
   for (const path of ['/a', '/a/env[0]/value', '/a/satoken.yml', ...secrets])

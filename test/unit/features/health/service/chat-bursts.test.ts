@@ -67,3 +67,14 @@ test('the JSON format posts each alert of a burst by itself, without delay', asy
 
   expect(posts).toHaveLength(25);
 });
+
+test('an alert keeps the host in the name of a Dubbo provider, but not its token or password', () => {
+  const provider = encodeURIComponent('dubbo://192.0.2.7:20880/shop.Cart?password=hunter1&side=provider&token=hunter2');
+  const path = `/dubbo/shop.Cart/providers/${provider}`;
+  const facts = { rule: `${path} at most 0`, path, value: 1, limit: 0, unit: 'count' };
+  const alert = { ...ALERT, ...createHealthFinding('forbidden', 'error', [], facts), key: facts.rule, paths: [path] };
+
+  const message = toAlertMessage('orders', { state: 'firing', atMs: 0, alert });
+  expect(JSON.stringify(message)).not.toContain('hunter');
+  expect([message.text, message.paths[0]]).toEqual(Array(2).fill(expect.stringContaining('192.0.2.7')));
+});
