@@ -42,6 +42,7 @@ export const hazardMessages = defineMessages('hazard', {
   secretsMayRemain: 'Any secret with an ordinary name remains. Check the copy of {paths} before you share it.',
   placeholders:
     'The source has the placeholder REDACTED instead of its secrets. In {paths}, each placeholder is an ordinary value.',
+  replacesSecret: 'The placeholder REDACTED would replace a real secret in {n} {n|znode|znodes}: {paths}.',
   flatKeys: 'New keys are flat, like the existing keys of {paths}.',
   keptAsTyped:
     '{n} {n|znode keeps|znodes keep} the text as typed, which Spring would convert if it read the file, as it does with 010 or no: {paths}.',
@@ -111,6 +112,7 @@ export const hazardLabels = defineMessages('hazardLabel', {
   valueEmptied: 'left empty',
   secretsMayRemain: 'secrets may remain',
   placeholders: 'has placeholders',
+  replacesSecret: 'placeholder replaces a secret',
   flatKeys: 'flat keys',
   keptAsTyped: 'kept as typed',
   lacksUnreadable: 'the file lacks unreadable znodes',
@@ -161,6 +163,7 @@ export const hazardAdvice = defineMessages('hazardAdvice', {
   inUseSkipped: 'Let the replica catch up or drop it, or use --include-in-use.',
   applicationData: 'Run "zooscope lens" to inspect the application.',
   keptByNumber: 'To delete more, narrow --where and omit --keep-newest.',
+  replacesSecret: 'Exclude those znodes or restore their secrets in the source, or use --accept-placeholders.',
   brokenSyntax: 'Correct the value, or use --no-check-syntax.',
   writeFails: 'Remove the cause, or use --keep-going to write the other znodes.',
 });

@@ -15,6 +15,7 @@ export const HAZARD_OPTIONS = {
   '--keep-going': ['import', 'copy'],
   '--accept-table-version': ['import', 'copy', 'move'],
   '--no-check-syntax': ['import'],
+  '--accept-placeholders': ['import', 'copy', 'move'],
 } as const satisfies Record<string, readonly HazardJob[]>;
 
 export type HazardOption = keyof typeof HAZARD_OPTIONS;
@@ -81,6 +82,7 @@ const RULES = {
   unequalTableVersions: { effect: 'stops', option: '--accept-table-version' },
   tableVersionReset: INFORMS,
   placeholders: { effect: 'informs', ignoresQuiet: true },
+  replacesSecret: { effect: 'stops', option: '--accept-placeholders', needsSelection: true },
 
   // Znodes that count as `same`, but are not proven identical
   aclNotCompared: INFORMS,
@@ -133,8 +135,8 @@ export interface HazardFinding {
   readonly bytes?: number;
 }
 
-/** A job that reverts earlier writes restores the ACLs that the target had, and deletes only what those writes created. */
-export const REVERT_HAZARDS: readonly HazardKind[] = ['widensAccess', 'opensParent', 'deletesMost', 'writeFails'];
+/** A job that reverts earlier writes restores the ACLs and values that the target had, and deletes only what those writes created. */
+export const REVERT_HAZARDS: readonly HazardKind[] = ['widensAccess', 'opensParent', 'replacesSecret', 'deletesMost', 'writeFails'];
 
 export const listHazardOptions = (job: string): HazardOption[] =>
   (Object.keys(HAZARD_OPTIONS) as HazardOption[]).filter((option) =>

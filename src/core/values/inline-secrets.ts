@@ -51,6 +51,7 @@ const JSON_WEB_TOKEN = /(?<![\w-])eyJ[\w-]{8,65536}\.[\w.-]{3,65536}/g;
 /** Matches the tokens of GitHub, GitLab, Slack, Stripe, OpenAI, Google and AWS, which have known prefixes. */
 const PREFIXED_TOKEN =
   /\b(?:(?:gh[pousr]_|github_pat_|glpat-|xox[abprs]-|[sr]k_live_|sk-(?=[\w-]{0,40}[A-Za-z\d]{20}))[\w-]{20,400}|AIza[\w-]{35}|A[KS]IA[A-Z\d]{16}\b)/g;
+const TOKEN_PREFIX_HINT = /gh[pousr]_|_pat_|glpat-|xox|k_live_|sk-|AIza|A[KS]IA/;
 /** Matches a password's hash in the format of crypt, as in an htpasswd file. Docker Compose doubles the dollar signs. */
 const PASSWORD_HASH = /\$\$?(?:2[abxy]|apr1|[56]|argon2id?)\$[\w$./=,+]{20,400}/g;
 /** Captures the secret part of a webhook's URL: Slack, Discord, Feishu, Teams, Telegram, Mattermost and Rocket.Chat. */
@@ -58,6 +59,8 @@ const WEBHOOK_TOKEN =
   /(?:hooks\.slack\.com\\?\/\w{1,20}\\?\/|discord(?:app)?\.com\\?\/api\\?\/webhooks\\?\/|\/bot\\?\/(?:v2\\?\/)?hook\\?\/|\.office(?:365)?\.com\\?\/webhook(?:b2)?\\?\/|api\.telegram\.org\\?\/bot(?=\d)|\/hooks\\?\/(?=[A-Za-z\d]{17}))((?:[\w@:/-]|\\\/){1,1000})/dg;
 /** Captures the signature that authorises a URL of Azure or AWS. */
 const URL_SIGNATURE = /[?&;](?:sig|X-Amz-Signature)\\?=([\w%+/=-]{8,1000})/dg;
+/** Captures the password in a user list of Spring Security, such as `ann=pw1,ROLE_USER`. */
+const PASSWORD_BEFORE_ROLE = /^[\w.@-]{1,200} ?= ?(?!ROLE_)([^\s,]{1,200}),ROLE_/dgm;
 /** Matches the password in zkCli's `addauth digest app:pw1`. */
 const ADDAUTH_PASSWORD = /\baddauth {1,9}digest {1,9}[^\s:]{1,200}:(\S+)/dg;
 /** Captures the password in `dubbo%3A%2F%2Fapp%3Apw1%40host`. */
@@ -74,16 +77,30 @@ const CLIENT_OPTIONS = [
   /(?:mysql|mariadb)\w{0,10}\b[^\n]{0,200}?[ "']-p(?![\s,]|["'](?:[\s,\]]|$))/,
   /redis-cli\b[^\n]{0,200}?[ "']-a(?: |["'], ?)/,
   /sshpass -p ?/,
+  /(?:sqlcmd|bcp)\b[^\n]{0,200}?[ "']-P(?: |["'], ?)?/,
+  /mongo(?:sh|dump|restore|import|export)? (?:[^\n]{0,200}? )?-p (?!\d+:)/,
+  /ldap(?:search|add|modify)\b[^\n]{0,200}? -w /,
+  /keytool\b[^\n]{0,400}? -(?:store|key)pass /,
+  /rabbitmqctl (?:add_user|change_password) \S{1,200} /,
+  /mc (?:alias set|config host add) \S{1,200} \S{1,200} \S{1,200} /,
   /curl\b[^\n]{0,200}?[ "'](?:-u|--user)(?: |["'], ?)["']?[\w.@-]{1,200}:/,
 ];
+const CLIENT_HINT = /mysql|mariadb|redis-cli|sshpass|sqlcmd|bcp |mongo|ldap|keytool|rabbitmqctl|mc |curl/;
 const CLIENT_PASSWORD = new RegExp(
   String.raw`\b(?:${CLIENT_OPTIONS.map(({ source }) => source).join('|')})(?:${ARGUMENT.source})`,
   'dg',
 );
 
 /** Every secret that is recognised by its form, and not by a name, has one of these. */
-export const FORM_HINT =
-  /@|%40|bearer |basic |eyJ|hook|telegram|sig\\?=|\(\s{0,200}\\{0,2}'|identified|\$[a\d]|mysql|mariadb|redis-cli|curl|gh[pousr]_|_pat_|glpat-|xox|k_live_|sk-|AIza|A[KS]IA/;
+export const FORM_HINT = new RegExp(
+  [
+    /@|%40|bearer |basic |eyJ|hook|telegram|sig\\?=|\(\s{0,200}\\{0,2}'|identified|,ROLE_|\$[a\d]/,
+    TOKEN_PREFIX_HINT,
+    CLIENT_HINT,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+);
 
 /** Most texts lack a pattern's hint, which is faster to search for. */
 const PATTERNS: readonly (readonly [hint: RegExp, pattern: RegExp])[] = [
@@ -101,13 +118,14 @@ const PATTERNS: readonly (readonly [hint: RegExp, pattern: RegExp])[] = [
   [/Bearer /, BEARER_TOKEN],
   [/Basic /, BASIC_LOGIN],
   [/eyJ/, JSON_WEB_TOKEN],
-  [/gh[pousr]_|_pat_|glpat-|xox|k_live_|sk-|AIza|A[KS]IA/, PREFIXED_TOKEN],
+  [TOKEN_PREFIX_HINT, PREFIXED_TOKEN],
   [/\$[a\d]/, PASSWORD_HASH],
   [/hook|telegram/, WEBHOOK_TOKEN],
   [/sig\\?=|-Signature/, URL_SIGNATURE],
   [/addauth/, ADDAUTH_PASSWORD],
   [/requirepass|masterauth|auth-pass/, REDIS_PASSWORD],
-  [/[ "']-[-pau]/, CLIENT_PASSWORD],
+  [CLIENT_HINT, CLIENT_PASSWORD],
+  [/,ROLE_/, PASSWORD_BEFORE_ROLE],
   [/%40/, ENCODED_URL_PASSWORD],
   [/--/, OPTION_ARGUMENT],
 ];

@@ -12,6 +12,7 @@ const JAAS_USER = /^user_./;
 /** These names hold a login if they are nested below `auth`, at most MAX_DISTANCE_TO_AUTH characters later. */
 const NESTED_NAME = /^(?:payload|(?:user[._-]?)?info)$/i;
 const MAX_DISTANCE_TO_AUTH = 100;
+const MAX_SEARCH_FACTOR = 20;
 /** Matches the ports in `zk-auth:2888:3888`. */
 const PORTS = /^\d{1,5}:\d{1,5}/;
 const QUOTED = /^(\\?["']|)([^]*?)\1$/;
@@ -45,7 +46,7 @@ function* findNamedLogins(
 ): Generator<SecretSpan> {
   const isJaas = text.includes('LoginModule');
   let searchedEnd = 0;
-  let rejectedEnd = 0;
+  let budget = MAX_SEARCH_FACTOR * text.length;
 
   for (const named of names) {
     const name = qualifyName(text, named);
@@ -57,13 +58,13 @@ function* findNamedLogins(
     const span = locate(named);
     if (span === null) continue;
 
-    const login = isJaasUser ? span : locateLogin(text, name, span);
-    const isLogin = login !== null && !isPartOfWord(text, named, span);
-    if (isLogin) yield login;
+    // Values that contain each other would take quadratic time, so beyond the budget they count as logins.
+    budget -= span.end - span.start;
+    const login = isJaasUser || budget < 0 ? span : locateLogin(text, name, span);
+    if (login === null || (budget >= 0 && isPartOfWord(text, named, span))) continue;
 
-    // A long value that is no login is searched only once, which keeps the time linear.
-    if (isLogin || (named.nameStart < rejectedEnd && span.end - span.start > 1_000)) searchedEnd = span.end;
-    else rejectedEnd = Math.max(rejectedEnd, span.end);
+    searchedEnd = span.end;
+    yield login;
   }
 }
 

@@ -45,7 +45,7 @@ const BARE_KEY = /(?:^|\.)key$/;
 /** Matches a value of one line that is no map or list. */
 const IDENTIFIER = /^[^[{\n][^\n]{0,400}$/;
 /** Matches the text after a word in prose such as `AUTH <PASSWORD> before`, which no end tag follows. */
-const PROSE_AFTER_TAG = /\s(?:[^<]{0,1000}\n#|[^<]{0,65536}<(?![/!]))/y;
+const PROSE_AFTER_TAG = /\s(?:[^<]{0,1000}\n *#|[^<]{0,65536}<(?![/!]))/y;
 /** Matches an object or a list, but not a password such as `{cipher}abc`. */
 const CONTAINER = /^(?:\{\s*\\?["']?[\p{L}\w.-]+\\?["']?\s*:[^]*\}|\[\s*(?:\\?["'{]|[^,\]]*,)[^]*\])$/u;
 const CONTAINED_VALUE =

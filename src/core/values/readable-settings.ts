@@ -10,14 +10,14 @@ export const DESCRIPTIVE_NAME =
 const IDENTIFIER_KEY =
   /(?:^| )(?:routing|binding|shard|sharding|partition|topology|sort|sorting|row|foreign|unique|cache|lock|label|tag|group|sonar project) keys?$/;
 /** Matches the fields with which Kubernetes and Helm refer to a secret that is stored elsewhere. */
-const SECRET_REFERENCE = /(?:^|\.)(?:\w*[sS]ecret(?:Key)?Ref|imagePullSecrets|existingSecret)$/;
+const SECRET_REFERENCE = /(?:^|\.)(?:\w*[sS]ecret(?:Key)?Ref|imagePullSecrets|pullSecrets|existingSecret)$/;
 /** Matches the name of such a secret. In `secret.name`, the value may be the secret itself. */
 const SECRET_NAME_FIELD = /secret[_-]?name(?:space)?$/i;
 
 /** Matches the words of a name such as `jwt.tokenHead`, whose scalar is a property of a secret. */
 const PROPERTY_WORDS = / (?:head|prefix|type|name|(?:de)?serializer)$/;
 /** The same, if the value also reads like a word. */
-const WORD_PROPERTY_WORDS = / (?:header|style|format|algorithm|mode|issuer|audience|parameter|in)$/;
+const WORD_PROPERTY_WORDS = / (?:header|style|format|algorithm|mode|issuer|audience|start with|parameter|in)$/;
 const WORDS_VALUE = /^[A-Za-z][A-Za-z_ .-]{0,40}(?:256|384|512)?$/;
 /** Matches the words of a name such as `token.expireTime`, whose number is a property of a secret. `one-time` is not. */
 const QUANTITY_WORDS =
@@ -45,7 +45,7 @@ const REFERENCES = [
   /^\$\$?\{[A-Za-z_][\w.-]*(?::-?|:?\?[\w ]*)?\}$/,
   /^\$\$?(?:[A-Z]+_)+(?:PASSWORD|PASS|PWD?|SECRET|TOKEN|KEY|INFO|SOURCE)$/,
   /^\{\{-? *\.Values\.[\w.]+(?: *\| *\w+)* *-?\}\}$/,
-  /^\/run\/secrets\/[\w.-]+$/,
+  /^(?:\/run\/secrets\/|classpath:)[\w./-]+$/,
 ];
 
 /** In `db.password.order-service` and `DB_PASSWORD_ORDER_SERVICE`, the service only says whose password it is. */

@@ -64,6 +64,39 @@ describeWithPrerequisites(['java', 'maven', 'zookeeper', 'kazoo'], 'export --red
     expect(await readValues()).toMatchObject({ db: 'password=hunter2', 'copy/db': 'password=REDACTED' });
   }, 120_000);
 
+  test('a copy of the imported tree replaces the real secrets only with --accept-placeholders', async () => {
+    const file = join(world.home, 'placeholders.jsonl');
+    const [original, imported] = [`${world.root}/app`, `${world.root}/imported`];
+    await create({ app: '', 'app/db': 'password=hunter2', 'app/digest': 'app:hunter2' });
+    await run(['export', ...at('/app'), '--redact', '-o', file]);
+    await run(['import', file, ...at('/imported')]);
+
+    const copy = ['copy', ...at('/imported'), ...at('/app'), '--policy', 'overwrite', '--yes'];
+    for (const args of [
+      copy,
+      ['sh', world.address, '--yes', 'cp', '-r', '-f', imported, original],
+      ['sh', world.address, '--yes', 'cp', '-f', `${imported}/db`, `${original}/db`],
+      ['sh', world.address, '--yes', 'mirror', imported, original],
+    ]) {
+      const { code, err } = await run(args);
+      expect([code, err], args.join(' ')).toEqual([2, expect.stringContaining('--accept-placeholders')]);
+    }
+    expect(await readValues()).toMatchObject({ 'app/db': 'password=hunter2', 'app/digest': 'app:hunter2' });
+
+    expect((await run([...copy, '--accept-placeholders'])).code).toBe(0);
+    expect(await readValues()).toMatchObject({ 'app/db': 'password=REDACTED', 'app/digest': 'REDACTED' });
+  }, 120_000);
+
+  test('the undo of a copy may put placeholders back', async () => {
+    await create({ real: 'password=hunter2', shared: 'password=REDACTED' });
+    const copied = await run(['copy', ...at('/real'), ...at('/shared'), '--policy', 'overwrite', '--yes']);
+    expect(copied.code, copied.err).toBe(0);
+
+    const undone = await run(['undo', /undo ([\da-f]{8})/.exec(copied.out + copied.err)![1]!, '--yes']);
+    expect(undone.code, undone.err).toBe(0);
+    expect(await readValues()).toMatchObject({ shared: 'password=REDACTED' });
+  }, 120_000);
+
   test.each(['subtree', 'ensemble'])(
     'a redacted %s seeds a local ensemble that anyone can read',
     async (scope) => {

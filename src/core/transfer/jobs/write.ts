@@ -52,7 +52,7 @@ import { DifferenceRecorder, type PlannedDifferences } from '../write/planned-di
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { PrivateValueIndex } from '../write/private-values.ts';
 import type { NodeWriteStrategy } from '../write/strategy.ts';
-import { guardSyntax, ValueChecks } from '../write/value-guards.ts';
+import { guardSecrets, guardSyntax, ValueChecks } from '../write/value-guards.ts';
 import { hasPrivateParent } from './source-parent.ts';
 import { isTargetEmpty, validateSource } from './validate-source.ts';
 import { writeSubtree, type WriteMode, type WriteSubtreeOptions } from './write-subtree.ts';
@@ -285,7 +285,11 @@ async function prepareCopy(
 
 /** People edit the files of a folder. Any other source holds values as they were stored, or single settings. */
 function createValueChecks(spec: CopySpec, { file }: OpenedSubtree): ValueChecks | null {
-  const guards = [...(file?.metadata.format === 'dir' ? [guardSyntax] : []), ...(spec.valueGuards ?? [])];
+  const guards = [
+    ...(file?.metadata.format === 'dir' ? [guardSyntax] : []),
+    ...(policyAllowsRemoval(spec.policy) ? [guardSecrets] : []),
+    ...(spec.valueGuards ?? []),
+  ];
   if (guards.length === 0 || isReviewed(spec)) return null;
   return new ValueChecks(guards, spec.to.path, policyAllowsRemoval(spec.policy));
 }

@@ -27,6 +27,13 @@ export type ValueGuard = (write: ValueWrite) => Promise<ValueHazard | null>;
 export const guardSyntax: ValueGuard = async (write) =>
   (await import('../../values/syntax/broken-value.ts')).findSyntaxHazard(write);
 
+export const guardSecrets: ValueGuard = async ({ path, data, previous }) => {
+  if (data === null || previous === null) return null;
+
+  const { replacesSecret } = await import('../../values/redaction/replaced-secret.ts');
+  return replacesSecret(path, data, previous) ? { kind: 'replacesSecret' } : null;
+};
+
 export class ValueChecks {
   readonly #guards: readonly ValueGuard[];
   readonly #root: string;

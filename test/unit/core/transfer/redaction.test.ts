@@ -1,8 +1,10 @@
 /** Tests redacted exports, and the rule that a placeholder never replaces a real value. */
 
 import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { decodeUtf8 } from '#core/base/utf8.ts';
+import type { HazardKind } from '#core/model/hazards.ts';
 import { CONFLICT_POLICIES, type JobSpec } from '#core/transfer/api.ts';
 import { createSecretPathTest } from '#features/lenses/service/secret-patterns.ts';
 import { createApp, PRIVATE } from './config-app.ts';
@@ -111,6 +113,38 @@ describe('a placeholder never replaces a real value', () => {
       n2198: 'password=REDACTED',
       n2199: 'password=real',
       other: 'password=real',
+    });
+  });
+
+  describe('in a copy of an imported tree', () => {
+    const copy = (source: string | Uint8Array, target: string | Uint8Array, accepts: HazardKind[] = []) => {
+      const app = createApp(Object.entries({ from: '', 'from/db': source, to: '', 'to/db': target }));
+      const spec = app.toImport(app.at('/app/from'), { to: app.at('/app/to') });
+      return runTransferJob(spec, { accepts }).then(({ end }) => ({ end, text: app.read()['to/db'] }));
+    };
+
+    test.each([
+      ['user=app\npassword=REDACTED\n', 'user=app\npassword=app\n'],
+      ['REDACTED', 'a value that a sibling has marked'],
+      ['a.password=one\nb.password=REDACTED\n', 'a.password=one\nb.password=one\n'],
+      ['a.password=two\nb.password=REDACTED\n', 'a.password=REDACTED\nb.password=one\n'],
+      [gzipSync('{"token":"REDACTED"}'), '{"token":"one"}'],
+    ])('%j over %j is refused, unless that is accepted', async (source, target) => {
+      expect(await copy(source, target)).toMatchObject({
+        end: { failure: { message: expect.stringContaining('--accept-placeholders') } },
+        text: target,
+      });
+      expect((await copy(source, target, ['replacesSecret'])).text).not.toBe(target);
+    });
+
+    test.each([
+      ['port=2\npassword=REDACTED\n', 'port=1\npassword=REDACTED\n'],
+      ['password=two\n', 'password=REDACTED\n'],
+      ['password=one\nlog.mask=REDACTED\n', 'password=one\nlog.mask=***\n'],
+      ['password=two\nlog.mask=REDACTED\n', 'password=one\nlog.mask=REDACTED\n'],
+      ['REDACTED', ''],
+    ])('%j over %j replaces no secret with a placeholder, and is written', async (source, target) => {
+      expect(await copy(source, target)).toMatchObject({ end: { failure: null }, text: source });
     });
   });
 

@@ -158,6 +158,9 @@ describe('a secret is hidden on every surface, in every syntax and layout', () =
     ['app.json', `{"a": {"key": "${MARK}"}, "value": "b"}`],
     ['app.properties', `a.key=${MARK}\nb.value=c\n`],
     ['app.properties', `db.password=\${DB_PASSWORD:${MARK}}\n`],
+    ['app.yml', `a: <your-key>\nb: <other-key>\n${'c: d\n'.repeat(300)}salt: ${MARK}\n`],
+    ['users.properties', `ann=${MARK},ROLE_USER\n`],
+    ['setup', `sqlcmd -U sa -P ${MARK}\nmc alias set s3 http://s3:9000 ann ${MARK}\n`],
     ['env[0]/value', MARK],
   ])('%s with %j', async (path, text) => {
     expect(listLeaks(await showEverywhere([[path, text]]))).toEqual([]);
