@@ -60,7 +60,7 @@ const WEBHOOK_TOKEN =
 /** Captures the signature that authorises a URL of Azure or AWS. */
 const URL_SIGNATURE = /[?&;](?:sig|X-Amz-Signature)\\?=([\w%+/=-]{8,1000})/dg;
 /** Captures the password in a user list of Spring Security, such as `ann=pw1,ROLE_USER`. */
-const PASSWORD_BEFORE_ROLE = /^[\w.@-]{1,200} ?= ?(?!ROLE_)([^\s,]{1,200}),ROLE_/dgm;
+const PASSWORD_BEFORE_ROLE = /^[\w.@-]{1,200} ?[=:] ?(?!ROLE_)([^\s,]{1,200}),ROLE_/dgm;
 /** Matches the password in zkCli's `addauth digest app:pw1`. */
 const ADDAUTH_PASSWORD = /\baddauth {1,9}digest {1,9}[^\s:]{1,200}:(\S+)/dg;
 /** Captures the password in `dubbo%3A%2F%2Fapp%3Apw1%40host`. */

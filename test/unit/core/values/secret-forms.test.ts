@@ -178,7 +178,7 @@ describe('an ordinary setting keeps its value', () => {
     ['ssl.client-auth', 'need'],
     ['jwt.tokenHead', 'Bearer'],
     ['jwt.token-validity-in-seconds', '1800'],
-    ['db.password', '${DB_PASSWORD}'],
+    ['db.password', `\${DB_PASSWORD}`],
     ['db.password-file', '/etc/db/password'],
     ['tls.secretName', 'shop-tls'],
     ['docs.title', 'Basic RabbitMQ'],
