@@ -44,7 +44,7 @@ describeWithPrerequisites(['java', 'maven', 'zookeeper', 'kazoo'], 'export --red
     const refusedFormat = await run(['export', ...at(), '--redact', '--format', 'yaml', '-o', file]);
     expect([refusedFormat.code, existsSync(file)]).toEqual([2, false]);
     const exported = await run(['export', ...at(), '--redact', '-o', file]);
-    expect(exported.err).toMatch(/replaced the secrets of 1 znode.*\/db.*\n.*ordinary name remains/);
+    expect(exported.err).toMatch(/replace the secrets of 1 znode.*\/db.*\n.*ordinary name remains/);
     expect(readFileSync(file, 'utf8')).not.toMatch(/hunter2|deploy/);
 
     const location = `json://${file.replaceAll('/', '!')}/`;
