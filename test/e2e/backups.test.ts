@@ -11,6 +11,7 @@ import { connectTestClient, fromUtf8Bytes, toUtf8Bytes } from '../interop/client
 import { writeSampleArchive } from '../support/backup-sample.ts';
 import { pickFreePort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
+import { spawnCli } from './cli-process.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
@@ -93,6 +94,29 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the Backu
     await app.kill();
     await retryUntilPasses(async () => expect(await queryProcessInfo(pid)).toBeNull(), PATIENCE_MS);
     expect(await readFile(join(app.home, 'backups.json'), 'utf8')).not.toContain('AGE-SECRET-KEY');
+  }, 240_000);
+
+  it('restores the export of a chroot only after the user has accepted what it lacks', async () => {
+    const client = await connectTestClient(suite.server.connectString);
+    onTestFinished(() => client.close());
+    await client.create('/chroot', toUtf8Bytes(''));
+    const { page, app } = await suite.open(`127.0.0.1:${await pickFreePort()}`, {}, { width: 1440, height: 900 });
+    const archive = join(app.home, 'archive');
+    await spawnCli(app.home, ['backup', 'run', `${suite.server.connectString}/chroot`, '--to', archive]).ended;
+
+    await openSetup(page);
+    await page.getByRole('radio', { name: 'Another process' }).check();
+    await fill(page, 'Archive folder', archive);
+    await clickButton(page, 'Save');
+    await clickButton(page, 'Restore…');
+    await page.getByText('has only the subtree /chroot').waitFor();
+    await fill(page, 'New data directory', join(app.home, 'restored'));
+    expect(await page.getByRole('button', { name: 'Write data directory' }).isDisabled()).toBe(true);
+    await captureScreenshotVariants(app, page, 'backups-incomplete');
+
+    await page.getByRole('checkbox', { name: 'Restore this incomplete backup' }).click();
+    await clickButton(page, 'Write data directory');
+    await page.getByText('Stop every server').waitFor();
   }, 240_000);
 
   it('shows the archive of another process while the ensemble is down, and reports its damage', async () => {

@@ -46,7 +46,10 @@ export const hazardMessages = defineMessages('hazard', {
   flatKeys: 'New keys are flat, like the existing keys of {paths}.',
   keptAsTyped:
     '{n} {n|znode keeps|znodes keep} the text as typed, which Spring would convert if it read the file, as it does with 010 or no: {paths}.',
-  lacksUnreadable: 'The file lacks znodes that the export could not read, so {paths} may be incomplete afterwards.',
+  lacksUnreadable: 'The source lacks znodes that its export could not read, so {paths} may be incomplete afterwards.',
+  backupGaps:
+    'The backup may lack children of {n} {n|znode|znodes}, so it cannot tell which znodes are extra: {paths}.',
+  sourceChanged: 'The source keeps changing while it is read, as at {paths}, so the copy may miss or repeat znodes.',
   pathNotKept:
     'The file does not tell dots from slashes for {n} {n|znode|znodes}: {paths}. If such a znode is missing, an import creates its key at another path.',
   tableVersionReset:
@@ -115,7 +118,9 @@ export const hazardLabels = defineMessages('hazardLabel', {
   replacesSecret: 'placeholder replaces a secret',
   flatKeys: 'flat keys',
   keptAsTyped: 'kept as typed',
-  lacksUnreadable: 'the file lacks unreadable znodes',
+  lacksUnreadable: 'the source lacks unreadable znodes',
+  backupGaps: 'the backup may lack children',
+  sourceChanged: 'changed while it was read',
   pathNotKept: 'path not kept',
   tableVersionReset: 'altered ClickHouse table',
   lineEndings: 'only line endings',
@@ -164,6 +169,8 @@ export const hazardAdvice = defineMessages('hazardAdvice', {
   applicationData: 'Run "zooscope lens" to inspect the application.',
   keptByNumber: 'To delete more, narrow --where and omit --keep-newest.',
   replacesSecret: 'Exclude those znodes or restore their secrets in the source, or use --accept-placeholders.',
+  backupGaps: 'Copy a subtree that the backup has completely, or use --keep-going to keep the znodes that it may lack.',
+  sourceChanged: 'Copy it when it is quiet, import an export of it, or accept such a copy with --no-consistent.',
   brokenSyntax: 'Correct the value, or use --no-check-syntax.',
   writeFails: 'Remove the cause, or use --keep-going to write the other znodes.',
 });

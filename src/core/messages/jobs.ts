@@ -68,8 +68,6 @@ export const jobMessages = defineMessages('job', {
     '{path} exists, and the export has placeholders instead of secrets, which must not replace real values. Import it at a path that does not exist',
   importPartial:
     'cannot delete extra znodes, because the export omitted znodes that were not selected or not readable. Import the file without deleting extra znodes',
-  copyPartialBackup:
-    'cannot delete extra znodes, because the backup lacks znodes of this subtree that it could not read. Copy a subtree that it has completely, or copy without deleting extra znodes',
   archiveElsewhere:
     'the archive reverts changes at {path} on {hosts}. Import it there, or use the conflict policy "skip" to inspect the archived znodes elsewhere',
   archiveEnsembleReplaced:

@@ -18,3 +18,6 @@ export type InconsistencyReason = (typeof INCONSISTENCY_REASONS)[number];
 export type ExportConsistency =
   | { readonly consistent: true; readonly zxid: bigint }
   | { readonly consistent: false; readonly reason: InconsistencyReason };
+
+/** How often a copy plans again if its source has changed during the plan. */
+export const MAX_REPEATED_PLANS = 3;

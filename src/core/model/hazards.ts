@@ -16,6 +16,7 @@ export const HAZARD_OPTIONS = {
   '--accept-table-version': ['import', 'copy', 'move'],
   '--no-check-syntax': ['import'],
   '--accept-placeholders': ['import', 'copy', 'move'],
+  '--no-consistent': ['copy'],
 } as const satisfies Record<string, readonly HazardJob[]>;
 
 export type HazardOption = keyof typeof HAZARD_OPTIONS;
@@ -66,6 +67,8 @@ const RULES = {
   // Sources and values
   readOnlyServer: INFORMS,
   lacksUnreadable: INFORMS,
+  backupGaps: { effect: 'stops', option: '--keep-going', code: 'BadOptions' },
+  sourceChanged: { effect: 'stops', option: '--no-consistent' },
   strayFile: { effect: 'stops', option: '--no-skip-ignored', needsSelection: true, passesDryRun: true },
   brokenSyntax: { effect: 'stops', option: '--no-check-syntax', needsSelection: true },
   invalidSyntax: INFORMS,

@@ -88,6 +88,11 @@ export class HazardGate {
     for (const finding of findings) this.#findings.set(finding.kind, finding);
   }
 
+  /** Forgets the noted hazards, because their plan is discarded. */
+  clear(): void {
+    this.#findings.clear();
+  }
+
   /**
    * Decides about all noted hazards at once. Call it before the first write.
    *

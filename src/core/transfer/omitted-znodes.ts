@@ -75,7 +75,8 @@ export async function* markOmittedZnodes(
       const { stat, changed } = exported;
       // The stat of a znode that changed during the export may be older than its listing.
       const pzxid = changed ? endZxid : stat?.pzxid;
-      if (pzxid !== undefined && isSameZnode(stat, other?.stat)) exportedPzxids.set(path, pzxid);
+      // The ancestors of a backup's chroot have only placeholder stats, with the pzxid 0.
+      if (pzxid !== undefined && pzxid > 0n && isSameZnode(stat, other?.stat)) exportedPzxids.set(path, pzxid);
       return { ...pair, [side]: { ...exported, lacksChildren: true } };
     }
     const parent = getRelativeParent(path);

@@ -45,7 +45,13 @@ describeWithPrerequisites(['java', 'zookeeper'], 'an archive of exports', () => 
 
     const { code, err } = await restore();
     expect([code, existsSync(dataDir())]).toEqual([2, false]);
-    expect((await run(['copy', archive(), world.root, ...at(), ...MIRROR, '--yes'])).code).toBe(2);
+
+    const mirrorAll = ['copy', archive(), '/', world.address, '/', ...MIRROR, '--yes'];
+    expect((await run(mirrorAll)).code).toBe(2);
+    await world.superuser.create('/solr', null);
+    expect((await run([...mirrorAll, '--keep-going'])).code).toBe(1);
+    await world.superuser.delete('/solr', -1);
+    await set('kafka/topic', 'new');
 
     const command = /zooscope (copy .*) --dry-run/.exec(err)?.[1]?.replace('HOST:PORT', world.address) ?? '';
     expect((await run(command.split(' '))).code).toBe(0);
@@ -59,11 +65,13 @@ describeWithPrerequisites(['java', 'zookeeper'], 'an archive of exports', () => 
     await create({ 'open/extra': '' });
 
     const asSuperuser = { ZOOSCOPE_AUTH: 'digest:super:secret' };
-    const mirror = (path: string) =>
-      run(['copy', archive(), world.root + path, ...at(path), ...MIRROR, '--yes'], asSuperuser);
-    expect(await mirror('')).toMatchObject({ code: 2, err: expect.stringContaining('the backup lacks znodes') });
+    const mirror = (path: string, ...options: string[]) =>
+      run(['copy', archive(), world.root + path, ...at(path), ...MIRROR, '--yes', ...options], asSuperuser);
+    expect(await mirror('')).toMatchObject({ code: 2, err: expect.stringContaining('The backup may lack children') });
     const line = `mirror ${world.root} zk://super:secret@${world.address}${world.root}`;
-    expect((await run(['sh', archive(), '--yes', '-c', line])).err).toContain('the backup lacks znodes');
+    expect((await run(['sh', archive(), '--yes', '-c', line])).err).toContain('The backup may lack children');
+
+    expect((await mirror('', '--keep-going', '--dry-run')).out).toMatch(/secret.*(notExported|could not read)/);
 
     const file = join(world.home, 'export.jsonl');
     expect((await run(['export', archive(), world.root, '-o', file])).code).toBe(1);

@@ -35,7 +35,10 @@ function createCheckout(files: Record<string, string>): string {
   return folder;
 }
 
-export const HAZARD_CASES: Readonly<Record<RefusingHazardKind, HazardCase>> = {
+/** The other two need a running writer or a backup. See unproved-results.test.ts and backup/incomplete.test.ts. */
+export type ArrangedHazardKind = Exclude<RefusingHazardKind, 'sourceChanged' | 'backupGaps'>;
+
+export const HAZARD_CASES: Readonly<Record<ArrangedHazardKind, HazardCase>> = {
   widensAccess: {
     path: 'b',
     async arrange() {

@@ -6,13 +6,13 @@
 import { describe, expect, test } from 'vitest';
 import type { ProfileDraft } from '#app/connections/contract/connections.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
-import { HAZARDS, listHazardOptions, type RefusingHazardKind } from '#core/model/hazards.ts';
+import { HAZARDS, listHazardOptions } from '#core/model/hazards.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { OPEN_ACL_TEXT, parseAclList } from '../../sim/undo/choices.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { startInteropApp, type InteropTestApp } from '../services/app.ts';
 import { createWithCounter } from './cleanup-suite.ts';
-import { HAZARD_CASES, toCommand, toConsoleLine } from './hazard-cases.ts';
+import { HAZARD_CASES, toCommand, toConsoleLine, type ArrangedHazardKind } from './hazard-cases.ts';
 import { review, ROUTES, type JobName, type RouteName, type RouteResult } from './hazard-routes.ts';
 import { create, FOREIGN, PRIVATE, read, run, set, useScriptServer, world } from './script-support.ts';
 
@@ -205,7 +205,7 @@ async function runCell(row: Row, name: RouteName): Promise<RouteResult> {
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a job by every route', () => {
   useScriptServer();
 
-  describe.each(Object.keys(HAZARD_CASES) as RefusingHazardKind[])('with the hazard %s', (kind) => {
+  describe.each(Object.keys(HAZARD_CASES) as ArrangedHazardKind[])('with the hazard %s', (kind) => {
     const { arrange, path: written, code = 0, window } = HAZARD_CASES[kind];
     const { option = '', passesDryRun } = HAZARDS[kind];
 

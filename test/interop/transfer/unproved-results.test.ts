@@ -9,7 +9,7 @@ import { connect, CreateMode, Op } from '#hosts/library/client.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
 import { startFaultProxy } from '../../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
-import { at, create, FOREIGN, importFiles, numbered, run, useScriptServer, world } from './script-support.ts';
+import { at, create, FOREIGN, importFiles, numbered, run, set, useScriptServer, world } from './script-support.ts';
 
 const JOBS = 100;
 const absolute = (path: string): string => `${world.root}/${path}`;
@@ -148,6 +148,64 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
     });
   });
 
+  describe('copy', () => {
+    const target = (): string => `${world.root}-copy`;
+    const copyFrom = (address: string, ...options: string[]) =>
+      run(['copy', address, world.root, world.address, target(), ...options]);
+    const listTarget = async () => (await world.superuser.getChildren(target())).children;
+
+    /** A job plans its writes if its target has children. */
+    async function fillTarget(): Promise<void> {
+      for (const path of [target(), `${target()}/other`]) await world.superuser.create(path, null);
+    }
+
+    test('with a plan writes nothing while transactions move jobs, unless that is accepted', async () => {
+      await fillTarget();
+      const address = await openDistantLink();
+      await whileJobsMove(async () => {
+        expect(await copyFrom(address)).toMatchObject({ code: 2, err: expect.stringContaining('--no-consistent') });
+        expect(await listTarget()).toEqual(['other']);
+        expect((await copyFrom(address, '--no-consistent')).code).toBe(0);
+      });
+    });
+
+    test('into an empty target finishes while transactions move jobs, and exits with 1', async () => {
+      const address = await openDistantLink();
+      const { code, err } = await whileJobsMove(() => copyFrom(address));
+
+      expect([code, err]).toEqual([1, expect.stringContaining('--no-consistent')]);
+      expect((await listTarget()).sort()).toEqual(['done', 'todo']);
+    });
+
+    test.each(['cp -r', 'mirror'])('by %s writes nothing while jobs move, unless that is accepted', async (verb) => {
+      const sides = `zk://${await openDistantLink()}${world.root} ${target()}`;
+      await whileJobsMove(async () => {
+        expect((await runInConsole(`${verb} ${sides}`)).err).toContain('--no-consistent');
+        expect((await world.superuser.exists(target())).stat).toBeNull();
+        expect((await runInConsole(`${verb} --no-consistent ${sides}`)).code).toBe(0);
+      });
+    });
+
+    test('succeeds while ephemeral znodes come and go', async () => {
+      await fillTarget();
+      const address = await openDistantLink();
+
+      expect((await whileServicesRegister(() => copyFrom(address))).code).toBe(0);
+    });
+
+    test('succeeds while an application keeps writing one value', async () => {
+      await create({ heartbeat: '', url: 'db-7' });
+      await fillTarget();
+      const address = await openDistantLink();
+      const beat = async (): Promise<void> => {
+        await set('heartbeat', String(Date.now()));
+        await new Promise((resolve) => setTimeout(resolve, 20));
+      };
+
+      expect((await whileRepeating(beat, () => copyFrom(address))).code).toBe(0);
+    });
+  });
+
   describe('diff', () => {
     async function createHiddenAcls(): Promise<void> {
       await create({ a: '' }, `${FOREIGN},world:anyone:r`);
@@ -184,16 +242,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
     await using server = await startApacheStandalone({ config: { preAllocSize: '64' } });
     const client = await connect(server.connectString);
     onTestFinished(() => client.close());
-    for (const path of [
-      'kafka',
-      'kafka/brokers',
-      'kafka/brokers/ids',
-      'kafka/brokers/topics',
-      'kafka/config',
-      'kafka/admin',
-    ]) {
-      await client.create(`/${path}`, null);
-      await world.superuser.create(absolute(path), null);
+    for (const path of ['', '/brokers', '/brokers/ids', '/brokers/topics', '/config', '/isr_change_notification']) {
+      await client.create(`/kafka${path}`, null);
+      await world.superuser.create(absolute(`kafka${path}`), null);
     }
     await client.create('/keys', null);
     const zxids: bigint[] = [];

@@ -61,7 +61,7 @@ export class SubtreeWatch {
   syncedZxid: bigint | null = null;
   /** Why consistency can no longer be proved, or null while it still can. */
   problem: InconsistencyReason | null = null;
-  readonly changes = new WalkChanges();
+  changes = new WalkChanges();
 
   private constructor(run: TransferJobRun, from: LiveSubtreeRef, client: ZooKeeper, within: (path: string) => boolean) {
     this.#run = run;
@@ -134,6 +134,13 @@ export class SubtreeWatch {
     const isProved = await this.#classifyNewZnodes().catch((error: unknown) => this.#giveUpAfter(error, 'busy'));
     if (this.changes.changedPath !== null) return 'changed';
     return isProved === true && this.problem === null ? 'unchanged' : 'unknown';
+  }
+
+  /** Lets `judgeWalk` ignore the earlier walks and events. Returns the zxid at which the next walk starts. */
+  async restartWalk(): Promise<bigint> {
+    const changes = (this.changes = new WalkChanges());
+    changes.startZxid = await this.#endpoint.getSyncedZxid(this.#from.path);
+    return changes.startZxid;
   }
 
   stop(): void {

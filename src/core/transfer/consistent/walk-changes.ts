@@ -33,6 +33,9 @@ export class WalkChanges {
   #hasReadChange = false;
   /** Whether a znode of unknown kind was deleted before the walk reached it. */
   #hasUnseenDeletion = false;
+  /** Whether an included znode was deleted after the first walk had read it. */
+  #hasLateDeletion = false;
+  #isRepeated = false;
 
   get estimatedBytes(): number {
     return (this.#ephemerals.size + this.#created.size + this.#ahead.size) * PATH_BYTES;
@@ -45,7 +48,7 @@ export class WalkChanges {
 
   /** Whether the walk has read the subtree as it was at its start, provided that no event was missed. */
   get showsStart(): boolean {
-    return !this.#hasReadChange && !this.#hasUnseenDeletion;
+    return !this.#hasReadChange && !this.#hasUnseenDeletion && !(this.#isRepeated && this.#hasLateDeletion);
   }
 
   /** Whether only the value of one znode has changed. The walk then shows the moment at which it read that value. */
@@ -53,7 +56,12 @@ export class WalkChanges {
     return this.changedPath !== null && !this.#hasOtherChange && !this.#hasUnseenDeletion;
   }
 
-  /** Call this for each entry, in traversal order. A later walk of the same subtree may follow. */
+  /** Notes that a further walk adds to the result of the first. It would miss what was deleted in between. */
+  beginAnotherWalk(): void {
+    this.#isRepeated = true;
+  }
+
+  /** Call this for each entry, in traversal order. */
   observe(entry: ZnodeRecordOrSkippedEntry): void {
     const { path } = entry;
     if (!this.#hasPassed(path)) this.#position = path;
@@ -102,6 +110,7 @@ export class WalkChanges {
 
   #markChanged(path: string, change: ZnodeChange): void {
     this.changedPath ??= path;
+    this.#hasLateDeletion ||= change === 'deleted';
     this.#hasOtherChange ||= change !== 'changed' || path !== this.changedPath;
   }
 }

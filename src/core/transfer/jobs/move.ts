@@ -26,7 +26,8 @@ import { HIDDEN_ACL_MESSAGE, isKeptForHiddenAcl } from '../write/unsavable-znode
 import { ZnodePairComparator } from './compare.ts';
 import { OrphanedCopyFinder } from './orphaned-copies.ts';
 import { adaptEntriesToTargetStorage } from './write-subtree.ts';
-import { copySubtree, validateWriteTarget } from './write.ts';
+import { validateWriteTarget } from './validate-target.ts';
+import { copySubtree } from './write.ts';
 import { estimateUndoBytes } from '../../model/undo-size.ts';
 
 const MAX_NAMED_COPIES = 10;

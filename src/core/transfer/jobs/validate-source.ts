@@ -1,7 +1,5 @@
 /** Checks that an opened source fits the target of an import or a copy, before the job plans any write. */
 
-import { jobMessages } from '../../messages/jobs.ts';
-import { UsageError } from '../../model/errors.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import type { JobSpec, LiveSubtreeRef } from '../api.ts';
 import { assertArchiveTarget } from '../archive/archive-target.ts';
@@ -14,11 +12,13 @@ import { isSkippedEntry } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 
+const MAX_NAMED_PARENTS = 5;
+
 type WriteSpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'>;
 
 export async function validateSource(run: TransferJobRun, opened: OpenedSubtree, spec: WriteSpec): Promise<void> {
   const { from, to, only, review } = spec;
-  if (from.kind === 'live') assertBackupIsWhole(opened, spec);
+  if (from.kind === 'live') checkBackupGaps(run, opened, spec);
   if (from.kind !== 'file' || opened.file === undefined) return;
   const { targets } = opened.file.metadata;
 
@@ -40,9 +40,11 @@ export async function validateSource(run: TransferJobRun, opened: OpenedSubtree,
 }
 
 /** As for an incomplete export, only a review or a selection can tell which extra znodes the backup did not read. */
-function assertBackupIsWhole({ incompleteParents }: OpenedSubtree, { removeExtra, only, review }: WriteSpec): void {
-  if (incompleteParents !== undefined && removeExtra && only === null && review === undefined)
-    throw new UsageError('BadOptions', jobMessages.copyPartialBackup());
+function checkBackupGaps(run: TransferJobRun, { incompleteParents }: OpenedSubtree, spec: WriteSpec): void {
+  if (incompleteParents === undefined || !spec.removeExtra || spec.only !== null || spec.review !== undefined) return;
+
+  const paths = [...incompleteParents.paths].map((path) => toAbsolutePath(spec.to.path, path));
+  run.hazards.add([{ kind: 'backupGaps', count: paths.length, paths: paths.slice(0, MAX_NAMED_PARENTS) }]);
 }
 
 export async function isTargetEmpty(run: TransferJobRun, to: LiveSubtreeRef): Promise<boolean> {

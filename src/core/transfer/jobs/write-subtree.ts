@@ -66,7 +66,7 @@ export interface WriteSubtreeOptions extends WriteOptions {
   readonly valueChecks: ValueChecks | null;
   readonly mode: WriteMode;
   /** Set if the pass must not widen access. See `WideningGuard`. */
-  readonly hasPrivateSourceParent?: ((path: string) => Promise<boolean>) | undefined;
+  readonly readSourceParentLimit?: ((path: string) => Promise<number>) | undefined;
   readonly adaptStrategy?: (strategy: NodeWriteStrategy) => NodeWriteStrategy;
   /** Called before the pass that writes, which follows the plan and its questions. */
   readonly beforeWrites?: (() => Promise<void>) | undefined;
@@ -82,7 +82,7 @@ export async function writeSubtree(
   opened: OpenedSubtree,
   options: WriteSubtreeOptions,
 ): Promise<UncopiedNodeSummary> {
-  const { to, trimLists, removeExtra, hasPrivateSourceParent } = options;
+  const { to, trimLists, removeExtra, readSourceParentLimit } = options;
   const { dryRun } = run.options;
   if (!dryRun) await options.beforeWrites?.();
 
@@ -91,7 +91,7 @@ export async function writeSubtree(
 
   const session = await run.endpoint(to).readIdentities();
   const raise = run.hazards.below(to.path);
-  const widening = hasPrivateSourceParent && new WideningGuard({ raise, session, hasPrivateSourceParent });
+  const widening = readSourceParentLimit && new WideningGuard({ raise, session, readSourceParentLimit });
 
   const keys = trimLists && !removeExtra ? opened.keys : undefined;
   const trimming = keys && { removeExtra: true, removalScope: selectKeysAndLeftovers(keys) };

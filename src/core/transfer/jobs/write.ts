@@ -3,25 +3,14 @@
  * selected differences.
  */
 
-import { znodeExists } from '../../client/znode-existence.ts';
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { Atomicity } from '../../model/atomicity.ts';
 import { REVERT_HAZARDS, type HazardKind } from '../../model/hazards.ts';
 import { isMostOfTarget } from '../../model/mass-deletion.ts';
-import { haveCommonServer } from '../../model/server-address.ts';
-import { getParentPath } from '../../model/znode-path.ts';
-import { waitForBoth } from '../../tasks/pool.ts';
-import type {
-  HazardAnswer,
-  JobNodeResult,
-  SelectedTransferZnode,
-  LiveSubtreeRef,
-  SubtreeMapping,
-  SubtreeRef,
-  JobSpec,
-} from '../api.ts';
+import type { HazardAnswer, JobNodeResult, SelectedTransferZnode, JobSpec } from '../api.ts';
 import { getResumedKeyLayout, warnAboutKeys } from '../config-files/job-rules.ts';
+import { CopySourceWatch } from '../consistent/copy-source-watch.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { CounterTally } from '../counters/counter-tally.ts';
 import type { CounterKeepingJob } from '../counters/counter-usage.ts';
@@ -38,10 +27,8 @@ import {
   type OpenedSubtree,
   type SubtreeReadOptions,
 } from '../read-subtree.ts';
-import { describeSubtreeOverlap, throwIfSystemPath } from '../path-guards.ts';
 import { restrictRedactedImport } from '../redaction/guard.ts';
 import type { TransferJobRun } from '../run.ts';
-import { mayBeSameEnsemble } from '../same-ensemble.ts';
 import { excludeStrayFiles, type DecideStrayFilesFn } from '../stray-files.ts';
 import type { ZnodeEntryStream } from '../walk/pairs.ts';
 import { createMissingParents, deleteCreatedParents } from '../write/create-parents.ts';
@@ -53,19 +40,21 @@ import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { PrivateValueIndex } from '../write/private-values.ts';
 import type { NodeWriteStrategy } from '../write/strategy.ts';
 import { guardSecrets, guardSyntax, ValueChecks } from '../write/value-guards.ts';
-import { hasPrivateParent } from './source-parent.ts';
+import { readSourceParentLimit } from './source-parent.ts';
 import { isTargetEmpty, validateSource } from './validate-source.ts';
+import { validateWriteTarget } from './validate-target.ts';
 import { writeSubtree, type WriteMode, type WriteSubtreeOptions } from './write-subtree.ts';
 
 /** Planning a file of this size for an empty target takes no noticeable time. */
 const SMALL_FILE_ZNODES = 10_000;
 const NONE_MISSING: UncopiedNodeSummary = { nodes: 0, first: null };
 
-type PlanPass = Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy' | 'recorder' | 'hasPrivateSourceParent'>;
+type PlanPass = Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy' | 'recorder' | 'readSourceParentLimit'>;
 type CopySpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> &
   Pick<WriteSubtreeOptions, 'adaptStrategy' | 'beforeWrites'> & {
     readonly kind: 'write' | 'move';
     readonly copies?: FreshCopies;
+    readonly watch?: CopySourceWatch | null;
   };
 
 interface CopySource {
@@ -110,88 +99,9 @@ export async function runWriteJob(
 ): Promise<void> {
   const removeExtra = spec.removeExtra && policyAllowsRemoval(spec.policy);
   await validateWriteTarget(run, spec.from, spec.to, removeExtra, spec);
-  await copySubtree(run, { ...spec, removeExtra }, from);
+  const watch = await CopySourceWatch.start(run, spec);
+  await copySubtree(run, { ...spec, removeExtra, watch }, from).finally(() => watch?.stop());
   if (spec.from.kind === 'live') run.zxidAfter = await run.endpoint(spec.from).getSyncedZxid(spec.from.path);
-}
-
-/**
- * Checks that the job may write to the target. Also throws the errors of `TransferEnsembleConnection.prepare`.
- *
- * @throws UsageError SystemPath, IntoItself, or NoNode if the target's parent is missing.
- */
-export async function validateWriteTarget(
-  run: TransferJobRun,
-  from: SubtreeRef,
-  to: LiveSubtreeRef,
-  removesNodes: boolean,
-  {
-    only = null,
-    mappings,
-    parents,
-  }: Partial<Pick<Extract<JobSpec, { kind: 'write' }>, 'only' | 'mappings' | 'parents'>> = {},
-): Promise<void> {
-  const checkTarget = async (): Promise<void> => {
-    throwIfSystemPath(await run.prepare(to, run.options.dryRun ? undefined : 'create2'), to.path);
-    // The plan needs the identities later, and reports their error then.
-    const identities = Promise.allSettled([run.endpoint(to).readIdentities()]);
-    await waitForBoth(parents === true ? Promise.resolve() : assertParentExists(run, to), identities);
-  };
-  if (from.kind !== 'live' || from.source.asOfMs !== undefined) return checkTarget();
-  await waitForBoth(checkTarget(), run.prepare(from));
-  await assertNoOverlap(run, from, to, removesNodes, listRootPairs(only, mappings));
-}
-
-/** @throws UsageError IntoItself if the source and the target overlap, and may be in the same ensemble. */
-async function assertNoOverlap(
-  run: TransferJobRun,
-  from: LiveSubtreeRef,
-  to: LiveSubtreeRef,
-  removesNodes: boolean,
-  roots: readonly SubtreeMapping[],
-): Promise<void> {
-  const target = { endpoint: run.endpoint(to), client: await run.prepare(to), path: to.path };
-  const source = { endpoint: run.endpoint(from), client: await run.prepare(from), path: from.path };
-  const isSame =
-    from.source === to.source ||
-    (from.source.network === to.source.network && haveCommonServer(source.client.servers, target.client.servers));
-  for (const root of roots) {
-    const overlap = describeSubtreeOverlap(
-      { ...source, path: toAbsolutePath(source.path, root.from) },
-      { ...target, path: toAbsolutePath(target.path, root.to) },
-      removesNodes,
-    );
-    if (overlap === null) continue;
-    if (isSame) throw new UsageError('IntoItself', overlap);
-    if (!(await mayBeSameEnsemble(source, target, removesNodes))) return;
-    throw new UsageError('IntoItself', jobMessages.mayBeSameEnsemble({ overlap }));
-  }
-}
-
-/**
- * Returns the subtrees that must not overlap. A selected subtree is checked only against its own target, so it may be
- * copied to another path below the source root. A mapped subtree can also lie in the target of another one.
- */
-function listRootPairs(
-  only: readonly SelectedTransferZnode[] | null,
-  mappings: readonly SubtreeMapping[] | undefined,
-): readonly SubtreeMapping[] {
-  if (mappings !== undefined) return mappings.flatMap(({ from }) => mappings.map(({ to }) => ({ from, to })));
-  const roots = only?.filter(({ ifMissing }) => ifMissing !== true).map(({ path }) => path) ?? [''];
-  return roots.map((path) => ({ from: path, to: path }));
-}
-
-async function assertParentExists(run: TransferJobRun, to: LiveSubtreeRef): Promise<void> {
-  const parent = getParentPath(to.path);
-  if (parent === null) return;
-  if (await run.endpoint(to).read((client) => znodeExists(client, parent))) return;
-  throw new UsageError(
-    'NoNode',
-    `the parent of the target, ${parent}, does not exist (NoNode). Create the parent first`,
-    {
-      key: 'reason.noParent',
-      params: { path: parent },
-    },
-  );
 }
 
 /** Copies the znodes and then handles their sequence counters. */
@@ -226,7 +136,8 @@ async function openSource(run: TransferJobRun, spec: CopySpec, checkpoint: JobCh
   const { acl, ephemerals } = run.options;
   const keyLayout = isResumed ? getResumedKeyLayout(run) : undefined;
   const contents = { data: true, acl, ephemerals, includesCreated: true, counterpart: to, keyLayout };
-  const opened = await openSubtreeForReading(run, from, { ...contents, ...scope, needsRoot: true });
+  const readOptions = { ...contents, ...scope, needsRoot: true };
+  const opened = await (spec.watch?.open(readOptions) ?? openSubtreeForReading(run, from, readOptions));
 
   const isWholeJob = only === null && !isResumed && !isReviewed(spec);
   const trimLists = trimsLists(spec, opened, checkpoint);
@@ -323,10 +234,10 @@ function trimsLists(spec: CopySpec, { keys }: OpenedSubtree, checkpoint: JobChec
 function createSourceParentCheck(
   run: TransferJobRun,
   { spec, opened }: PreparedCopy,
-): WriteSubtreeOptions['hasPrivateSourceParent'] {
+): WriteSubtreeOptions['readSourceParentLimit'] {
   const copiesAcls = run.options.acl && opened.source.acls;
   if (!copiesAcls || (run.hazards.accepts('widensAccess') && run.hazards.accepts('opensParent'))) return undefined;
-  return (path) => hasPrivateParent(run, spec.from, opened, toSourcePath(spec.mappings, path));
+  return (path) => readSourceParentLimit(run, spec, opened, toSourcePath(spec.mappings, path));
 }
 
 /** Whether an interrupted run has written all znodes, so that only the counters remain. */
@@ -384,10 +295,11 @@ async function writeZnodes(
 
   let missing = NONE_MISSING;
   if (!isCopyFinished(copy)) {
-    const hasPrivateSourceParent = createSourceParentCheck(run, copy);
-    const pass = { counters, mode, differences: reused?.differences, hasPrivateSourceParent };
-    const writing = writeSubtree(run, opened, { ...options, ...pass });
+    if (reused === undefined) await spec.watch?.restart();
+    const pass = { counters, mode, readSourceParentLimit: createSourceParentCheck(run, copy) };
+    const writing = writeSubtree(run, opened, { ...options, ...pass, differences: reused?.differences });
     missing = await finishAfter(writing, run.options.dryRun ? copy.exclusions : null);
+    await spec.watch?.finish();
   }
 
   if (reused !== undefined) run.counters = reused.counters;
@@ -503,6 +415,8 @@ async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<Check
 
   for (;;) {
     const { plan, dryRun } = await makePlan(run, copy, !isEmpty || file === undefined);
+    if (await copy.spec.watch?.needsAnotherPlan()) continue;
+
     const answer = await settlePlan(run, dryRun);
     if (answer === null) return plan;
 
@@ -527,7 +441,7 @@ async function makePlan(run: TransferJobRun, copy: PreparedCopy, readsEnsemble: 
   const pass = {
     mode: { kind: 'plan' },
     recorder,
-    hasPrivateSourceParent: createSourceParentCheck(run, copy),
+    readSourceParentLimit: createSourceParentCheck(run, copy),
   } as const;
   // The job ends with the plan's error. Its report must also name the conflict, and the hazards that were found.
   const planned = await finishAfter(planWrites(dryRun, copy, pass), exclusions).finally(() => {

@@ -1,14 +1,15 @@
 /** Tracks the ACL of each new znode's parent. The znode inherits that ACL, or its own ACL is compared with it. */
 
 import { maskDigestHashes, widensAccess } from '../../model/acl-comparison.ts';
-import { hasMaskedDigest, type Acl, type Id } from '../../model/acl.ts';
+import { hasMaskedDigest, Perms, type Acl, type Id } from '../../model/acl.ts';
 import { inheritAcl, intersectAcls } from '../../model/inherited-acl.ts';
+import { getPublicPermsLimit } from '../../model/public-access.ts';
 import { getRelativeParent, isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import { asNodeRecord } from '../source.ts';
 import type { NodeReader } from '../walk/node-reader.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
-import { isPrivateAcl, type NodeWriteRefusal } from './acl-rules.ts';
+import type { NodeWriteRefusal } from './acl-rules.ts';
 
 /** The ACL may be masked. It is null if the session may not read it. */
 type ParentAcl = readonly Acl[] | null;
@@ -83,10 +84,9 @@ export class AncestorAclTracker {
     );
   }
 
-  /** Whether the parent of a new znode hides its data from some clients. A parent with an unreadable ACL does. */
-  hasPrivateParent(path: string): boolean {
-    const { acl } = this.#findParent(path);
-    return acl === null || isPrivateAcl(acl);
+  /** Returns the permissions that the parent of a new znode denies to everyone, if it is protected, and otherwise 0. */
+  getProtectedPerms(path: string): number {
+    return Perms.ALL & ~getPublicPermsLimit(this.#findParent(path).acl);
   }
 
   /**

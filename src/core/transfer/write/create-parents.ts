@@ -5,12 +5,12 @@ import { listAuthenticatedIdentities } from '../../model/acl-rights.ts';
 import { OPEN_ACL } from '../../model/acl.ts';
 import { isKeeperError, UsageError } from '../../model/errors.ts';
 import { inheritAcl } from '../../model/inherited-acl.ts';
+import { isProtectedParent } from '../../model/public-access.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import { ChangeArchive } from '../archive/change-archive.ts';
 import type { TransferJobRun } from '../run.ts';
 import { NodeReader } from '../walk/node-reader.ts';
-import { isPrivateAcl } from './acl-rules.ts';
 
 /**
  * The new znodes have no data, and inherit the ACL of the nearest existing ancestor, unless the job has `openAcl`. A dry
@@ -37,7 +37,7 @@ export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeR
   const nearestAcl = head.absent === null ? head.acl : null;
   // A script may have no plan. A plan and a dry run find the same hazard at the job's root.
   const createsOpenParents = run.options.openAcl === true && !run.options.dryRun;
-  if (createsOpenParents && (nearestAcl === null || isPrivateAcl(nearestAcl)))
+  if (createsOpenParents && isProtectedParent(nearestAcl))
     run.hazards.raise('opensParent', ancestors[firstMissing] ?? to.path);
 
   const ancestorAcl = run.options.openAcl === true ? OPEN_ACL : nearestAcl;

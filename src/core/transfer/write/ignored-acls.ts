@@ -1,6 +1,6 @@
 /**
  * Guards a job that ignores the ACLs of its source. Such a job must not publish a znode that is private in the source,
- * or create an open znode below a private parent, unless the user agrees.
+ * or create an open znode below a protected parent, unless the user agrees.
  */
 
 import type { Acl } from '../../model/acl.ts';

@@ -318,7 +318,7 @@ export class TransferWritePlanner {
     // A substitute ACL has its own warning, so it counts only if the ACL of the source is wider too.
     const compared = grant.masked && source.acl !== null ? [acl, source.acl] : [acl];
     const isWiderThanParent = openAcl
-      ? ancestors.hasPrivateParent(relative)
+      ? ancestors.getProtectedPerms(relative) !== 0
       : compared.every((each) => ancestors.isWiderThanParent(relative, expandAuthSchemeAclEntries(each, session)));
     if (isWiderThanParent) warnings.push('widerThanParent');
 

@@ -1,35 +1,37 @@
 /**
  * Keeps the ACLs of a source from opening a target. A job widens access if an existing znode gets an ACL that grants
- * more, or if it creates an open znode below a parent that is private in the target but not in the source.
+ * more, or if a new znode gives everyone a permission that its parent protects in the target but not in the source.
  */
 
 import { expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
 import { widensAccess } from '../../model/acl-comparison.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
+import { Perms } from '../../model/acl.ts';
+import { getPublicPerms, getPublicPermsLimit } from '../../model/public-access.ts';
 import { getRelativeParent, isInRelativeSubtree } from '../../model/relative-path.ts';
 import type { RaiseHazardFn } from '../hazard-gate.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
-import { getStatedAcl, isPrivateAcl } from './acl-rules.ts';
+import { getStatedAcl } from './acl-rules.ts';
 import type { AncestorAclTracker } from './ancestor-acls.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 
 interface WideningGuardOptions {
   readonly raise: RaiseHazardFn;
   readonly session: SessionIdentities;
-  /** Reads whether the source's parent of a znode is private. An unknown parent is not. */
-  readonly hasPrivateSourceParent: (path: string) => Promise<boolean>;
+  /** Reads the `getPublicPermsLimit` of a znode's parent in the source. */
+  readonly readSourceParentLimit: (path: string) => Promise<number>;
 }
 
 /** Follows a depth-first walk. All paths are relative to the target's root. */
 export class WideningGuard {
   readonly #options: WideningGuardOptions;
-  readonly #sourceAncestors: { readonly path: string; readonly isPrivate: boolean }[] = [];
+  readonly #sourceAncestors: { readonly path: string; readonly limit: number }[] = [];
   /** The parents that the walk does not provide: that of the root, and those before a checkpoint. */
-  readonly #loadedParents = new Map<string | null, Promise<boolean>>();
-  /** The missing open znodes whose parent is not private in the source. */
-  readonly #candidates = new WeakSet<NodeRecord>();
+  readonly #loadedParents = new Map<string | null, Promise<number>>();
+  /** For each missing znode, the public permissions that its parent in the source does not protect. */
+  readonly #candidates = new WeakMap<NodeRecord, number>();
 
   constructor(options: WideningGuardOptions) {
     this.#options = options;
@@ -61,27 +63,29 @@ export class WideningGuard {
       while (!isInRelativeSubtree(path, stack.at(-1)?.path ?? path)) stack.pop();
       const parent = stack.at(-1);
       const source = asNodeRecord(a);
-      stack.push({ path, isPrivate: isPrivateAcl(plannedAcl ?? source?.acl ?? null) });
+      const ownAcl = plannedAcl ?? source?.acl ?? null;
+      stack.push({ path, limit: ownAcl === null ? Perms.ALL : getPublicPermsLimit(ownAcl) });
 
       const acl = source?.aclMasked ? source.acl : getStatedAcl(source);
-      if (b !== null || source === null || acl === null || isPrivateAcl(acl)) continue;
+      if (b !== null || source === null || acl === null) continue;
 
-      if (parent?.path === getRelativeParent(path)) {
-        if (!parent.isPrivate) this.#candidates.add(source);
-      } else if (ancestors.hasPrivateParent(path)) lookups.push(this.#lookUpParent(path, source));
+      const perms = getPublicPerms(acl);
+      if (parent?.path === getRelativeParent(path)) this.#candidates.set(source, perms & parent.limit);
+      else if ((perms & ancestors.getProtectedPerms(path)) !== 0) lookups.push(this.#lookUpParent(path, source, perms));
     }
     await Promise.all(lookups);
   }
 
   /** @throws HazardRefusal in a real job, if creating the znode widens access. */
   checkCreate(path: string, source: NodeRecord, ancestors: AncestorAclTracker): void {
-    if (this.#candidates.has(source) && ancestors.hasPrivateParent(path)) this.#options.raise('opensParent', path);
+    const perms = this.#candidates.get(source) ?? 0;
+    if ((perms & ancestors.getProtectedPerms(path)) !== 0) this.#options.raise('opensParent', path);
   }
 
-  async #lookUpParent(path: string, source: NodeRecord): Promise<void> {
+  async #lookUpParent(path: string, source: NodeRecord, perms: number): Promise<void> {
     const parent = getRelativeParent(path);
-    const isPrivate = this.#loadedParents.get(parent) ?? this.#options.hasPrivateSourceParent(path);
-    this.#loadedParents.set(parent, isPrivate);
-    if (!(await isPrivate)) this.#candidates.add(source);
+    const limit = this.#loadedParents.get(parent) ?? this.#options.readSourceParentLimit(path);
+    this.#loadedParents.set(parent, limit);
+    this.#candidates.set(source, perms & (await limit));
   }
 }

@@ -88,7 +88,7 @@ export function formatConflictAdvice(
   return `. Use --policy overwrite to overwrite conflicting znodes${skip}${archive}`;
 }
 
-/** Explains the exit code 1 of a finished export or diff whose result is not certain. */
+/** Explains the exit code 1 of a finished export, copy or diff whose result is not certain. */
 export function describeUnprovedResult(task: TransferOperationAndOperands, result: JobResult): string[] {
   if (result.state !== 'done') return [];
 
@@ -104,6 +104,11 @@ export function describeUnprovedResult(task: TransferOperationAndOperands, resul
       `the export was written, but the subtree changed meanwhile and consistency was not proved${reason}, so znodes may be missing or outdated. ${advice}, or accept such an export with --no-consistent`,
     ];
   }
+
+  if (result.mayMixStates)
+    return [
+      'the copy was written, but the source changed while it was read, so znodes may be missing, repeated or outdated. Copy it again when it is quiet, import an export of it, or accept such a copy with --no-consistent',
+    ];
 
   const usesDefault = task.verb === 'diff' && task.strict === undefined;
   if (!usesDefault || !result.warnings?.some(({ kind }) => failsComparison(kind, undefined))) return [];

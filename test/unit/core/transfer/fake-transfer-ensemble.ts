@@ -498,7 +498,7 @@ export class FakeZooKeeperClientForTransfers implements ZooKeeper {
     })).then(({ count }) => count);
   }
 
-  addWatch: ZooKeeper['addWatch'] = () => unsupported();
+  addWatch: ZooKeeper['addWatch'] = (path) => Promise.reject(new KeeperError(ErrorCode.Unimplemented, path));
   removeWatches: ZooKeeper['removeWatches'] = () => unsupported();
   getEphemerals: ZooKeeper['getEphemerals'] = () => unsupported();
   whoAmI: ZooKeeper['whoAmI'] = () => {

@@ -66,6 +66,8 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'The sequence counters of {paths} are not kept, so new sequential znodes there can repeat earlier numbers. A move or an undo keeps counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it. The undo of a deletion skips znodes without sequential children.',
   countersAdvice: 'To keep them, add --keep-counters.',
   countersUndecided: 'Refused: {problem}. Add --keep-counters to take those steps, or --no-keep-counters to reset it.',
+  copyNotConsistent:
+    'The source changed while it was copied, so znodes may be missing, repeated or outdated. Copy it again when it is quiet, or accept such a copy with --no-consistent.',
   exportNotConsistent:
     'The subtree changed during the export and consistency was not proved, so znodes may be missing or outdated. Export it again when it is quiet, or accept such an export with --no-consistent.',
   hashesHidden:

@@ -24,6 +24,7 @@ import type {
   ReviewSelection,
 } from '#core/transfer/api.ts';
 import { splitLowerCounters, type CounterDifferenceGroup } from '#core/model/sequence-counters.ts';
+import { MAX_REPEATED_PLANS } from '#core/model/export-consistency.ts';
 import { describeWriteHeap } from '#core/model/write-heap.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { ConsoleError, createCommandError } from '../console-error.ts';
@@ -267,6 +268,15 @@ async function previewJob(
   return { preview, print, selection: { rows, createsAfter: null, atomic: false } };
 }
 
+/** Repeats a preview during which the source has changed. */
+async function previewQuietSource(...args: Parameters<typeof previewJob>): ReturnType<typeof previewJob> {
+  for (let repeats = 0; ; repeats++) {
+    const result = await previewJob(...args);
+    const hasChanged = result.preview.hazards?.some(({ kind }) => kind === 'sourceChanged') === true;
+    if (!hasChanged || repeats === MAX_REPEATED_PLANS) return result;
+  }
+}
+
 /** Returns the fields of the job's operation in the undo journal. */
 function describeJob(spec: ConfirmedJobOptions['work']) {
   if (spec.kind === 'setAcl') return { path: spec.at.path, job: 'setAcl' };
@@ -286,7 +296,7 @@ export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJo
   const previewed = isReviewed ? ({ ...spec, review: 'list' } as const) : spec;
   const planning = call.scope.flags.dryRun ? 'preview' : 'plan';
   const previewOptions = spec.kind === 'write' ? ({ ...options, planning } as const) : options;
-  const { preview, print, selection } = await previewJob(call, previewed, root, previewOptions);
+  const { preview, print, selection } = await previewQuietSource(call, previewed, root, previewOptions);
 
   const { hazards = [] } = preview;
   const { create, change, remove } = preview.counts;
@@ -365,7 +375,7 @@ async function runPreviewedJob(
       .finally(() => (operationId = job.operationId));
   };
   const deleted: SampledChange[] = [];
-  const { counts, check, warnings } = await runConsoleJob(call, root, runJob, ({ action }, path) => {
+  const { counts, check, warnings, mayMixStates } = await runConsoleJob(call, root, runJob, ({ action }, path) => {
     call.state.seen.delete(path);
     if (call.args.isEnabled('verbose')) call.printResult([`${action} `, toZnodeLinkSegment(path)], { action, path });
     else if (action === 'remove' && spec.kind !== 'move' && deleted.length < MAX_LISTED_PATHS)
@@ -380,6 +390,7 @@ async function runPreviewedJob(
   call.note('changedMany', counts);
   printUndoHint(call);
   check();
+  if (mayMixStates) throw createCommandError('copyNotConsistent');
 }
 
 interface DeletionResult {

@@ -47,14 +47,15 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'help.deleteall':
       '预览后递归删除子树。\n  --name  仅删除名称匹配的子节点，例如 deleteall --name test-* /app\n  --save-large  同时保存大值，但读取它们可能使堆内存几乎耗尽的服务器崩溃\n  --no-archive  不保存撤销所需的数据，并同时删除无法保存的节点\n  -b      无实际作用，仅为兼容 zkCli',
     'option.--accept-acl': '即使会放宽访问权限、暴露私有值、写入替代 ACL，或删除节点并丢失其隐藏的 ACL，也照常执行',
+    'option.--no-consistent': '即使子树在读取期间发生变化，也接受复制或导出的结果',
     'option.--keep-going': '部分节点无法写入时，仍写入其余节点，而不是全部不写',
     'option.--accept-table-version': '即使 ClickHouse 表的两个版本号会不一致，也照常覆盖',
     'option.--accept-placeholders': '用占位符 REDACTED 覆盖真实的敏感信息',
     'option.--no-check-syntax': '即使文件夹中的文件会使有效的值出现语法错误或重复的键，也照常写入',
     'help.cp':
-      '将节点从 src 复制到 dst。src 和 dst 可以是路径、zk://主机/路径、json://导出文件或 file://文件（单个节点的数据）。\n  -r  递归复制\n  -f  覆盖已有节点\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留\n  --no-consistent  即使子树在导出期间发生变化，也接受该导出',
+      '将节点从 src 复制到 dst。src 和 dst 可以是路径、zk://主机/路径、json://导出文件或 file://文件（单个节点的数据）。\n  -r  递归复制\n  -f  覆盖已有节点\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.mirror':
-      '预览后创建、覆盖和删除节点，使 dst 与 src 完全一致。\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留\n  --no-consistent  即使子树在导出期间发生变化，也接受该导出',
+      '预览后创建、覆盖和删除节点，使 dst 与 src 完全一致。\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.mv':
       '预览后将子树从 src 移动到 dst。\n  -f  覆盖已有节点\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.diff':

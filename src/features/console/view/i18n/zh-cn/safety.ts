@@ -60,6 +60,8 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
       '{paths} 的顺序计数器不会保留，在其下新建的顺序节点可能重复使用之前的序号。移动和撤销只保留新建节点的计数器，总共最多推进 10,000 步，且需要 ACL 和配额允许。撤销删除时，会跳过没有顺序子节点的节点。',
     countersAdvice: '如需保留，请添加 --keep-counters。',
     countersUndecided: '已拒绝：{problem}。添加 --keep-counters 可执行这些步骤，添加 --no-keep-counters 则重置。',
+    copyNotConsistent:
+      '复制期间来源发生了变化，因此可能有节点缺失、重复或已过时。请在来源空闲时重新复制，或添加 --no-consistent 接受这样的副本。',
     exportNotConsistent:
       '导出期间子树发生了变化，且未能证明一致性，因此可能有节点缺失或已过时。请在子树空闲时重新导出，或添加 --no-consistent 接受这样的导出。',
     hashesHidden:

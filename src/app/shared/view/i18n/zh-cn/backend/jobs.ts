@@ -59,8 +59,6 @@ export const job: BackendTranslations<typeof jobMessages> = {
     redactedCompare: '无法比较不含敏感信息的导出，因为其中的占位符不是真实的值。请使用完整的导出',
     redactedTargetExists: '{path} 已存在，而该导出用占位符代替了敏感信息，不能覆盖真实的值。请导入到不存在的路径',
     importPartial: '导出时略过了未选中或不可读的节点，无法删除多余节点。请在导入时保留多余节点',
-    copyPartialBackup:
-      '备份缺少此子树中无法读取的节点，无法删除多余节点。请复制备份中完整的子树，或在复制时保留多余节点',
     archiveElsewhere:
       '该归档用于还原 {hosts} 上 {path} 的更改。请导入到该位置，或使用“跳过”冲突策略在其他位置查看归档的节点',
     archiveEnsembleReplaced:
