@@ -5,15 +5,22 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
+import { Perms } from '#core/model/acl.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { spawnCli } from './cli-process.ts';
-import { getActivityRows, openActivity } from './support/activity.ts';
+import { getActivityRows, getJobTab, openActivity } from './support/activity.ts';
 import type { WebAppProcess } from './support/app.ts';
 import { captureScreenshot, captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
-import { getTreeRow, waitUntilConnected } from './support/workbench.ts';
+import {
+  getTreeRow,
+  getZnodeDetailPane,
+  navigateToNode,
+  selectNodeTab,
+  waitUntilConnected,
+} from './support/workbench.ts';
 
 async function run({ home }: WebAppProcess, ...args: string[]) {
   const cli = spawnCli(home, args);
@@ -108,6 +115,62 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'one histo
     await page.getByText(`Run “zooscope undo ${changes[0]?.id}” in a terminal.`).waitFor();
     await page.setViewportSize({ width: 760, height: 700 });
     await captureScreenshotVariants(app, page, 'one-history.narrow');
+  });
+
+  test('Activity says that a command has failed, retries an undo, and counts what it would clear', async () => {
+    const { page, app, address } = await open();
+    const grant = (perms: number) => suite.other.setAcl('/ro/locked', [{ perms, scheme: 'world', id: 'anyone' }]);
+    for (const path of ['/ro', '/ro/free', '/ro/locked', '/ro/locked/tok']) await suite.other.create(path, 'old');
+    await grant(Perms.ALL & ~Perms.DELETE);
+    expect(await run(app, 'delete', address, '/ro', '--recursive', '--yes')).toMatchObject({ code: 1 });
+    await run(app, 'set', address, '/ro/locked', 'new');
+
+    const activity = await openActivity(page);
+    await activity.getByText('Failed', { exact: true }).click();
+    await getActivityRows(page, 'Delete /ro')
+      .getByText(/^Incomplete: 1 deleted/)
+      .click();
+    await page.locator('.activity-detail').getByText('free', { exact: true }).waitFor();
+    expect(await page.locator('.activity-detail .znode').count()).toBe(1);
+    await captureScreenshotVariants(app, page, 'one-history.incomplete');
+
+    await activity.getByRole('button', { name: 'Clear history…' }).click();
+    const question = page.getByRole('alertdialog').or(page.getByRole('dialog'));
+    await question.getByText(/deletes 2 entries .* includes 1 row that the filters hide/).waitFor();
+    await captureScreenshotVariants(app, page, 'one-history.clear');
+    await question.getByRole('button', { name: 'Cancel' }).click();
+
+    await grant(Perms.ALL & ~Perms.WRITE);
+    await activity.getByText('All', { exact: true }).click();
+    await confirmUndo(page, 'Set data /ro/locked');
+    await getJobTab(page, 'Undo').getByRole('button', { name: 'Resume undo…' }).waitFor();
+    await openActivity(page);
+    await getActivityRows(page, 'Undo').getByRole('button', { name: 'Retry…' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Add credentials…' }).waitFor();
+    await captureScreenshotVariants(app, page, 'one-history.retry');
+    await grant(Perms.ALL);
+    await page.getByRole('dialog').getByRole('button', { name: 'Undo 1 change' }).click();
+    await expect.poll(() => readValue('/ro/locked')).toBe('old');
+    await page.close();
+  });
+
+  test('the History of a znode has the value that a command replaced, and undoes its deletion', async () => {
+    const { page, app, address } = await open();
+    await suite.other.create('/story', 'first');
+    await run(app, 'set', address, '/story', 'second');
+    await navigateToNode(page, '/story');
+    await selectNodeTab(page, 'History');
+    const pane = getZnodeDetailPane(page, '/story');
+    await pane.getByRole('button', { name: 'Undo…' }).waitFor();
+    await pane.getByText('first').first().waitFor();
+
+    await run(app, 'delete', address, '/story');
+    await pane.getByRole('region', { name: 'Deleted' }).getByRole('button', { name: /^Undo/ }).waitFor();
+    await captureScreenshotVariants(app, page, 'one-history.timeline');
+    await pane.getByRole('button', { name: /^Undo/ }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Undo 1 change' }).click();
+    await expect.poll(() => readValue('/story')).toBe('second');
+    await page.close();
   });
 
   test('the window undoes the move of a command in one step, and a command redoes it', async () => {
