@@ -133,11 +133,13 @@ describe.each([
   }
 
   test('keeps the newer value for an undo with Overwrite', async () => {
-    const { outcome, undo, second, read } = await undoBothRuns(({ set }) => set(SEQUENCE, 'new'));
+    const { outcome, undo, second, read } = await undoBothRuns(async ({ set }) => {
+      for (const value of ['newer', 'newest', 'new']) await set(SEQUENCE, value);
+    });
     expect(outcome).toMatchObject({ succeeded: false, output: expect.stringContaining('seqid') });
 
     await undo(second, route, true);
-    expect(read(SEQUENCE)).toMatchObject({ value: 'new', version: 2 });
+    expect(read(SEQUENCE)).toMatchObject({ value: 'new', version: 4 });
   });
 
   test('names the znode whose later ACL is not restored', async () => {

@@ -274,12 +274,13 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     this.reportEntry(image, context.temporaryAcls.noteRepair(image, outcome));
   }
 
-  /** A znode that is already restored may be from an earlier run, even if that has not marked it. */
+  /** A znode that is already restored, or is overwritten, may be from an earlier undo, even if that has not marked it. */
   #noteCounter({ isPending }: PlannedUndo, index: number, entry: JournalEntry, outcome: UndoOutcome): void {
-    if (!isPending(index) || outcome.action === 'same') this.#counters?.add(index, entry, 'earlier');
+    if (!isPending(index) || outcome.action === 'same' || outcome.action === 'change')
+      this.#counters?.add(index, entry, 'earlier');
     else if (outcome.action === 'create') this.#counters?.add(index, entry, 'created');
     else if (outcome.reason === 'NoAuth') this.#counters?.addDenied(entry);
-    else if (didUndoRestoreZnode(outcome) || outcome.reason === 'exists') this.#counters?.add(index, entry, 'existing');
+    else if (outcome.reason === 'exists') this.#counters?.add(index, entry, 'existing');
   }
 
   async #finishJournal(): Promise<void> {

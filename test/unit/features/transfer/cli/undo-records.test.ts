@@ -17,6 +17,12 @@ test('the records of 4edffeb7 open with their connection options', async () => {
   expect(await journal.operations()).toMatchObject([{ kind: 'create', connectOptions: { connect: 'zk1:2181' } }]);
 });
 
+test('the record of 1aa68556 opens with its outcome', async () => {
+  const jobs = await listArchivedJobs(join(import.meta.dirname, '../../../../vectors/stored/1aa68556'));
+  const outcome = { exitCode: 0, isIncomplete: false, counts: { remove: 30 } };
+  expect(jobs).toMatchObject([{ record: { outcome, steps: [{ connectOptions: { connect: 'zk1:2181' } }] } }]);
+});
+
 test('the compressed record of 312b5aa5 opens with all its entries', async () => {
   const copy = join(home, 'compressed');
   cpSync(join(import.meta.dirname, '../../../../vectors/stored/312b5aa5'), copy, { recursive: true });
