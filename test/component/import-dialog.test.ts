@@ -90,16 +90,26 @@ test('a comparison with a configuration file shows the key of a znode with a dot
   expect(b?.data && decodeUtf8(b.data)).toBe('2');
 });
 
-test('the import of a configuration file warns that it bypasses a custom format', async () => {
-  const { connectionId, create, showDialog } = await openWindow({}, { host: 'electron' });
+test('the review of a configuration file does not preselect plain text on the path of a custom format', async () => {
+  const { harness, connectionId, create, show } = await openWindow({}, { host: 'electron' });
   create('/app', 'world:anyone:cdrwa');
-  const format = { id: null, profileId: null, name: 'Vault', decoder: 'cat', encoder: 'cat', paths: ['/app/db'] };
+  const format = { id: null, profileId: null, name: 'Vault', decoder: 'cat', encoder: 'cat', paths: ['/app/secret'] };
   await useCustomFormatsStore().save(format);
-  await showDialog({ kind: 'transfer', what: 'import', connectionId, path: '/app' });
-  await findControl('Format');
-  expect(document.body.textContent).not.toContain('Vault');
-  await selectOption('Format', 'YAML configuration');
-  await waitForText('plain text, also on the paths of Vault');
+  harness.transfer.files.contents.set(FILE, encodeUtf8('port: 1\nsecret: plain\n'));
+  const reviews = useReviewsStore();
+  let state: ReturnType<typeof useReviewPreview> | undefined;
+  const Review = defineComponent(() => {
+    const [request] = reviews.bySubject.values();
+    state = useReviewPreview(() => request!.work);
+    return () => null;
+  });
+  await show(() => h('div', reviews.bySubject.size > 0 ? [h(Review)] : []));
+  useDialogsStore().open({ kind: 'transfer', what: 'import', connectionId, path: '/app' });
+  await fill(/^File/, FILE);
+  await findControl('New keys');
+  await click('Preview');
+  await waitFor(() => expect(useJobsStore().list).toMatchObject([{ state: 'done', counts: { create: 2 } }]));
+  await waitFor(() => expect([...state!.selected.value]).toEqual(['port']));
 });
 
 test('an inferred format does not apply to the next file', async () => {

@@ -15,6 +15,7 @@ export const HAZARD_OPTIONS = {
   '--keep-going': ['import', 'copy'],
   '--accept-table-version': ['import', 'copy', 'move'],
   '--no-check-syntax': ['import'],
+  '--accept-plain-text': ['import'],
   '--accept-placeholders': ['import', 'copy', 'move'],
   '--no-consistent': ['copy'],
 } as const satisfies Record<string, readonly HazardJob[]>;
@@ -22,7 +23,7 @@ export const HAZARD_OPTIONS = {
 export type HazardOption = keyof typeof HAZARD_OPTIONS;
 
 /** The other options have a further effect, so each command declares them itself. */
-export type AcceptingOption = HazardOption | '--yes' | '--no-skip-ignored' | '--save-large';
+export type AcceptingOption = HazardOption | '--yes' | '--no-skip-ignored' | '--save-large' | '--accept-empty';
 
 export interface HazardRule {
   /**
@@ -72,6 +73,9 @@ const RULES = {
   strayFile: { effect: 'stops', option: '--no-skip-ignored', needsSelection: true, passesDryRun: true },
   brokenSyntax: { effect: 'stops', option: '--no-check-syntax', needsSelection: true },
   invalidSyntax: INFORMS,
+  bypassesFormat: { effect: 'stops', option: '--accept-plain-text', needsSelection: true, ignoresQuiet: true },
+  formatsUnknown: { effect: 'asks', ignoresQuiet: true },
+  emptyInput: { effect: 'stops', option: '--accept-empty' },
   lineEndings: INFORMS,
   exposesValue: { effect: 'skips', ...ACCEPT_ACL, needsSelection: true },
   replacesPrivate: { effect: 'informs', needsSelection: true, ignoresQuiet: true },

@@ -148,6 +148,23 @@ describe('the basic commands', () => {
   });
 
   test.each([
+    ['false | zooscope set $ZK /generated @-', 2, 'a=1'],
+    ['false | zooscope set $ZK /generated @- --yes', 2, 'a=1'],
+    ['false | zooscope set $ZK /generated @- --dry-run', 1, 'a=1'],
+    ['false | zooscope set $ZK /generated @- --field a', 2, 'a=1'],
+    [`false | zooscope sh $ZK txn 'set /generated @-'`, 2, 'a=1'],
+    ['false | zooscope set $ZK /generated @- --accept-empty', 0, ''],
+    [`zooscope set $ZK /generated '' && false | zooscope set $ZK /generated @-`, 0, ''],
+    [': > empty && zooscope set $ZK /generated @empty', 0, ''],
+    [': > empty && zooscope set $ZK /generated @- < empty', 0, ''],
+  ])('%s exits with %i, and leaves %j', async (command, exitCode, value) => {
+    await run('zooscope set $ZK /generated a=1 -p');
+    const [code, output] = await run(command);
+    expect([code, output.includes('--accept-empty')], output).toEqual([exitCode, exitCode !== 0]);
+    expect(await run('zooscope get $ZK /generated')).toEqual([0, value]);
+  });
+
+  test.each([
     ['set --connection orders-prod /basic/a x', 1, /read-only/],
     ['set $ZK /basic/a x --dry-run', 0, /[Dd]ry run/],
     ['set $ZK /basic/a x -v 9 --json', 1, /^\{"error":\{"code":"BadVersion"/m],

@@ -3,6 +3,8 @@
  * It saves data for undo before overwriting it, and can be resumed after an app restart.
  */
 
+import { addCustomFormatGuard } from '../../values/service/format-guard.ts';
+import { loadFormatsAndRunner } from '../../values/service/load-formats.ts';
 import { InvariantError } from '#core/base/invariant.ts';
 import { getErrorText } from '#core/base/keyed-message.ts';
 import { onCancel } from '#core/base/signal.ts';
@@ -234,7 +236,9 @@ export class JobService {
     const { record } = entry;
     if (!record.dryRun) entry.checkWrites = createJobWriteCheck(this.#deps.connections, work);
     entry.checkWrites?.();
-    const engine = await toTransferEngineJobSpec(this.#engineDeps, work, isResume, record, selection);
+    const spec = await toTransferEngineJobSpec(this.#engineDeps, work, isResume, record, selection);
+    const profileId = work.kind === 'write' ? connections.get(work.connectionId).profile.id : null;
+    const engine = addCustomFormatGuard(spec, profileId, () => loadFormatsAndRunner(ports));
     const operations = record.dryRun ? [] : listJournalOperations(connections, work, record.jobId);
     return writer.prepareJob(operations, (before) =>
       createJob(engine, toJobOptions(work, record.dryRun, record.nodesPerSecondMax), {

@@ -3,7 +3,7 @@
  */
 
 import { setMaxListeners } from 'node:events';
-import { createReadStream } from 'node:fs';
+import { createReadStream, fstatSync } from 'node:fs';
 import { addAbortSignal } from 'node:stream';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -121,6 +121,7 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
     machine: {
       ...machine,
       readFile: (name, maxBytes) => (name === '-' ? readInput(maxBytes) : machine.readFile(name, maxBytes)),
+      isInputPiped: () => !fstatSync(0).isFile(),
       // For /dev/stdout, write to the existing standard output stream instead of opening the path. If the output is
       // redirected to a file, opening the path would truncate that file. If it is a socket, opening would fail.
       writeFile: async (name, data) => (name === '/dev/stdout' ? output.bytes(data) : machine.writeFile(name, data)),

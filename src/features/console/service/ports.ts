@@ -123,6 +123,8 @@ export interface ConsoleEnvironment {
   /** Resolves a file name that the user typed to an absolute path. */
   locate(name: string): string;
   readFile(name: string, bytesMax: number): Promise<Uint8Array>;
+  /** Whether standard input is anything but a regular file. It is absent if `-` does not name standard input. */
+  readonly isInputPiped?: () => boolean;
   writeFile(name: string, data: Uint8Array): Promise<void>;
   timeText(atMs: number): string;
   zoneMinutes(): number;

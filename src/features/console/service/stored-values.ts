@@ -117,10 +117,6 @@ function findEncodingLayers(data: Uint8Array | null): DetectedValueLayer[] {
   );
 }
 
-/** Whether the data is text in UTF-8 or UTF-16, as a user or an editor writes it. */
-export const isUnencodedText = (data: Uint8Array): boolean =>
-  isPlainText(data) || decodeValueLayers(data).layers[0]?.name.startsWith('utf-16') === true;
-
 interface LostFormat {
   readonly layers: string;
   /** Whether `set --encode` can produce the format. */

@@ -22,6 +22,7 @@ const PENDING_MARKER = '.seed-pending';
 /** A later seed overrides an earlier one. A new ensemble has nothing to save for an undo, and nothing to resume. */
 const IMPORT_FLAGS = [
   '--parents',
+  '--accept-plain-text',
   '--policy',
   'overwrite',
   '--no-archive',

@@ -49,10 +49,10 @@ import {
 } from './format-warnings.ts';
 import { toTransferJobOptions, prepareTransferJobSpec } from './job-input.ts';
 import { inferConfigFormats } from './infer-formats.ts';
-import { createUnencodedValueCheck } from './unencoded-values.ts';
 import { verifyResumedJob } from './verify-resumed.ts';
 import { removeUndoRecord, saveUndoRecord } from './undo-records.ts';
 import { bindEnsembles } from './bind-ensembles.ts';
+import { addCustomFormatGuard } from '#app/values/service/format-guard.ts';
 import { formatJsonError, type ErrorReporter } from '#app/shared/cli/report-error.ts';
 
 export interface TransferCliRunOptions {
@@ -340,13 +340,15 @@ async function executeJob(
   const deleted = new DeletedZnodeList();
 
   const idleTimer = createJobIdleTimer(nowMs);
-  const unencoded = await createUnencodedValueCheck(options, sides.targetProfileId);
+  const spec = addCustomFormatGuard(jobSpec, sides.targetProfileId, async () =>
+    (await import('#app/values/cli/load-formats.ts')).loadCustomFormats(options.dataDirectory),
+  );
 
   const undoId = folder === null ? undefined : await saveUndoRecord(folder.home, folder.folder, command);
   const moveStart = await openMoveStartFile(folder?.home ?? options.dataDirectory, command);
   const prompt = createHazardPrompt(command, options.terminal, isResumedRun(command, folder));
 
-  const job: JobHandle = createJob(jobSpec, toTransferJobOptions(command), {
+  const job: JobHandle = createJob(spec, toTransferJobOptions(command), {
     clock: nodeJsClock,
     tools: nodeJsTransferPlatformUtils,
     log: folder?.log ?? null,
@@ -361,7 +363,6 @@ async function executeJob(
     onItems(items: readonly JobNodeResult[]) {
       countIncompleteNodes(count, task, items);
       deleted.addResults(task, items);
-      unencoded?.add(items);
       progressDisplay.clear();
       if (listsItems) report.items(items);
     },
@@ -392,8 +393,6 @@ async function executeJob(
     }
     progressDisplay.clear();
     await moveStart?.settle(ended);
-    // A dry run has no separate plan, and neither has a script's large import into an empty target.
-    unencoded?.warn();
     return await reportJobEnd(sides, options, folder, { ended, interrupted, count, deleted, report, warnings });
   } finally {
     interruption.stop();

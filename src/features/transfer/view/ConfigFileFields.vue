@@ -3,11 +3,8 @@
 import { computed } from 'vue';
 import { CONFIG_FORMATS, isConfigFormat, KEY_LAYOUTS, type ConfigFileChoice } from '#core/model/config-formats.ts';
 import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
-import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import FormatListFailure from '#app/values/view/FormatListFailure.vue';
-import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
 
 const {
   documents = [],
@@ -21,14 +18,6 @@ const {
 }>();
 const config = defineModel<ConfigFileChoice | undefined>({ required: true });
 const { t } = useText();
-
-const customFormats = useCustomFormatsStore();
-/** Unlike an export, a configuration file holds plain text, which the readers of a custom format cannot decode. */
-const bypassedNames = computed(() =>
-  (config.value && targetId !== null ? customFormats.list(targetId) : [])
-    .flatMap(({ name, paths }) => (paths.length > 0 ? name : []))
-    .join(t('common.comma')),
-);
 
 const formats = computed(() => [
   { value: 'export', label: t('transferForm.anyExport') },
@@ -92,10 +81,4 @@ function setDocument(number: string): void {
     :hint="layoutHint"
     @update:model-value="setLayout"
   />
-  <NoticeBar
-    v-if="bypassedNames"
-    severity="warning"
-    :text="t('transferForm.configUnencoded', { names: bypassedNames })"
-  />
-  <FormatListFailure v-else-if="config && targetId !== null" />
 </template>

@@ -3,6 +3,7 @@
  * files.
  */
 
+import { addCustomFormatGuard } from '#app/values/service/format-guard.ts';
 import { EMPTY_BYTES } from '#core/base/bytes.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { znodeExists } from '#core/client/znode-existence.ts';
@@ -238,16 +239,17 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   const source = await toSubtreeRef(call, from);
   const only = recursive ? null : [{ path: '', below: false }];
   if (to.kind === 'live') {
+    const work = {
+      kind: 'write',
+      from: source,
+      to: toLiveSubtreeRef(call, to.path, to.session),
+      policy: overwrite ? 'overwrite' : 'skip',
+      removeExtra: mirrors,
+      keepCounters: parseKeepCounters(call),
+      only,
+    } as const;
     return previewAndRunJob(call, {
-      work: {
-        kind: 'write',
-        from: source,
-        to: toLiveSubtreeRef(call, to.path, to.session),
-        policy: overwrite ? 'overwrite' : 'skip',
-        removeExtra: mirrors,
-        keepCounters: parseKeepCounters(call),
-        only,
-      },
+      work: addCustomFormatGuard(work, to.session.profileId, () => call.host.loadCustomFormats()),
       session: to.session,
       weight: recursive && !args.isEnabled('skip_prompt') ? 'many' : 'one',
       nodesMax: args.integer(0, 'max_items'),

@@ -3,12 +3,14 @@
 import { CreateMode, isSequentialMode } from '#core/model/create-mode.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
+import { HazardRefusal } from '#core/model/hazard-refusal.ts';
 import { createUsageError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { throwIfBackslashIsLost } from '../lost-backslashes.ts';
 import { tokenizeCommandsWithQuotingMode } from '../quoting.ts';
 import { chooseDefaultAcl, getParentOfNewZnode, readAncestor } from '../writing/default-acl.ts';
+import { findEmptyInputHazards } from '../writing/empty-input.ts';
 import { confirmAndApplyChange, expectTypedVersion } from '../writing/recorded-writes.ts';
 import { parseCreateArguments, readValueArgument, readVersionArgument, type ParsedCreateArguments } from './writing.ts';
 import type { NearestAncestor } from '#app/shared/service/znodes/ancestors.ts';
@@ -39,9 +41,17 @@ async function parseOperation(subcommand: CommandInvocation): Promise<ParsedOper
   if (more.length > 1) throw createUsageError('extraWord', { word: args.text('path') });
   const path = subcommand.targetPath(typed);
   const expected = expectTypedVersion(more.length > 0 ? args.integer(-1, 'path') : readVersionArgument(subcommand));
-  if (name === 'set' || name === 'zero')
-    return { action: 'setData', path, data: await readValueArgument(subcommand), expected };
-  return { action: name === 'check' ? name : 'delete', path, expected };
+  if (name !== 'set' && name !== 'zero') return { action: name === 'check' ? name : 'delete', path, expected };
+
+  const data = await readValueArgument(subcommand);
+  await throwIfInputErasesData(subcommand, path);
+  return { action: 'setData', path, data, expected };
+}
+
+async function throwIfInputErasesData(subcommand: CommandInvocation, path: string): Promise<void> {
+  const hasData = async () => Boolean((await subcommand.client.exists(path, subcommand.readOptions)).stat?.dataLength);
+  const hazards = await findEmptyInputHazards(subcommand, path, hasData);
+  if (hazards.length > 0) throw new HazardRefusal(hazards);
 }
 
 /** Reads the parents of the creates that state no ACL, except those that the transaction has created by then. */

@@ -29,6 +29,7 @@ import {
   throwIfRefusedZnodeExists,
   UNSEEN_PARENT,
 } from '../writing/default-acl.ts';
+import { setsFromPipe } from '../writing/empty-input.ts';
 import { reviewNewValue, type DecodedWrite } from '../writing/review-value.ts';
 import { deleteSingleNode, setNodeValue } from '../writing/single-node.ts';
 import { getUndoIdField, toConsoleWriteSession, pushUndoEntry } from '../writing/undo-stack.ts';
@@ -64,7 +65,7 @@ export async function readValueArgument(call: CommandInvocation): Promise<Uint8A
     ? await call.host.machine.readFile(call.fileName('data').slice(1), maxInputBytes)
     : encodeUtf8(word.text);
 
-  if (isFile && data.length === 0) call.note('emptyFile', { file: call.fileName('data') });
+  if (isFile && data.length === 0 && !setsFromPipe(call)) call.note('emptyFile', { file: call.fileName('data') });
   const hasUtf16Mark = readByteOrderMark(data) === 'utf-16le';
   if (isFile && hasUtf16Mark && call.host.machine.platform === 'win32' && !call.args.isEnabled('-b'))
     call.warn('utf16File', { file: call.fileName('data') });

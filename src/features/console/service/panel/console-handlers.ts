@@ -15,8 +15,7 @@ import type { UndoJournal } from '#app/history/service/journal.ts';
 import * as undoEngine from '#app/history/service/undo-engine.ts';
 import { toAuthInfo, type AuthCredentials } from '#app/connections/service/profiles/credentials.ts';
 import { consoleErrorMessages } from '../../core/messages.ts';
-import { getFilterRunner } from '#app/values/service/format-codec.ts';
-import { FORMATS_STORE, readFormats } from '#app/values/service/stored-formats.ts';
+import { loadFormatsAndRunner } from '#app/values/service/load-formats.ts';
 import { ConsoleShell } from '../shell.ts';
 import { ConsolePanelOutput } from './panel-output.ts';
 import type { UserNotificationService } from '#app/shared/service/shell/notices.ts';
@@ -151,10 +150,7 @@ export class ConsoleService {
         loadJobFactory: () => Promise.resolve(createTransferJob),
         loadSearch: () => Promise.resolve(findMatchingNodes),
         loadExports: () => Promise.resolve(files),
-        loadCustomFormats: async () => ({
-          formats: await readFormats(this.#deps.ports.openStore(FORMATS_STORE)),
-          runFilter: getFilterRunner(this.#deps.ports),
-        }),
+        loadCustomFormats: () => loadFormatsAndRunner(ports),
         open: (hosts) => openConsolePanelSession(this.#deps, connection, hosts),
       },
       output,

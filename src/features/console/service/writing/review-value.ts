@@ -1,9 +1,7 @@
 /** Checks that the readers of a znode can use its new value. */
 
 import { findFormatForPath } from '#app/values/core/custom-formats.ts';
-import { decodeWithFormat, type FormatContext } from '#app/values/service/format-codec.ts';
-import { encodeUtf8 } from '#core/base/utf8.ts';
-import { UsageError } from '#core/model/errors.ts';
+import { isEncodedText, isUnencodedText } from '#app/values/service/unencoded-text.ts';
 import { describeHazardWithAdvice } from '#core/model/hazard-refusal.ts';
 import { HAZARDS, type HazardFinding } from '#core/model/hazards.ts';
 import { isSystemPath } from '#core/transfer/path-guards.ts';
@@ -12,11 +10,10 @@ import type { ValueWrite as SyntaxCheckedWrite } from '#core/values/syntax/broke
 import { decodeValueAsText } from '#core/values/value-text.ts';
 import { ConsoleError } from '../console-error.ts';
 import type { CommandInvocation } from '../invocation.ts';
-import { findLostFormat, isUnencodedText } from '../stored-values.ts';
+import { findLostFormat } from '../stored-values.ts';
 import type { ConsoleTextKey, ConsoleTextParams } from '../texts/texts.ts';
+import { findEmptyInputHazards } from './empty-input.ts';
 import { createDryRunRefusal, throwIfScriptHasHazards } from './hazard-flags.ts';
-
-const PLAIN_TEXT_SAMPLE = 'This text is not encoded!';
 
 /** A value in a custom format, as its readers see it. The warnings and the preview describe that, not the stored bytes. */
 export interface DecodedWrite {
@@ -69,7 +66,10 @@ export async function reviewNewValue(
   }
   if (addsSecretMask(before, after)) problems.push({ key: 'addsMask', params: { path }, isEvident: true });
 
-  const hazards = await findSyntaxHazards(call, { path, data: after, previous: before });
+  const hazards = [
+    ...(await findEmptyInputHazards(call, path, () => Boolean((before ?? stored)?.length))),
+    ...(await findSyntaxHazards(call, { path, data: after, previous: before })),
+  ];
   throwIfUnconfirmed(call, problems, hazards.filter(stopsScript));
   for (const { key, params } of problems) call.warn(key, params);
   for (const hazard of hazards) call.warn('jobWarning', { problem: describeHazardWithAdvice(hazard) });
@@ -121,22 +121,6 @@ async function findCustomFormatProblems(call: CommandInvocation, { path, data }:
   const context = { runFilter: loaded.runFilter, format, path, signal: call.signal };
   if (isText && refusesProblems(call) && (await isEncodedText(context, data))) return [];
   return [{ key: 'bypassesFormat', params: { path, name: format.name }, isEvident: isText }];
-}
-
-/**
- * Whether text is in the format already, as Base64 ciphertext is. A decoder that accepts any input proves nothing, and
- * neither does a binary result, because many words are valid Base64.
- */
-async function isEncodedText(context: FormatContext, data: Uint8Array): Promise<boolean> {
-  const tryDecode = (input: Uint8Array): Promise<Uint8Array | null> =>
-    decodeWithFormat(context, input).catch((error: unknown) => {
-      if (error instanceof UsageError) return null;
-      throw error;
-    });
-
-  const decoded = await tryDecode(data);
-  if (decoded === null || decoded.length === 0 || !isUnencodedText(decoded)) return false;
-  return (await tryDecode(encodeUtf8(PLAIN_TEXT_SAMPLE))) === null;
 }
 
 function findLostFormatProblems({ path, data }: ValueWrite, stored: Uint8Array | null): ValueProblem[] {

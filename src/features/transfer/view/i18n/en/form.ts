@@ -12,7 +12,6 @@ export const transferFormMessages = {
   },
   anyExport: 'Export or folder',
   configHint: 'Each key becomes a znode. New znodes get their parent’s ACL.',
-  configUnencoded: 'The values are stored as plain text, also on the paths of {names}. An import does not encode them.',
   configLimits:
     'Each znode becomes a key. The file has no ACLs or create modes. Binary data and the data of the root are skipped and reported.',
   keys: 'New keys',

@@ -15,7 +15,6 @@ export const transferFormMessages: TranslationOf<typeof en.transferFormMessages>
   },
   anyExport: '导出文件或文件夹',
   configHint: '每个键对应一个节点。新节点继承父节点的 ACL。',
-  configUnencoded: '即使在 {names} 适用的路径上，数据也会以明文存储。导入不会对其编码。',
   configLimits: '每个节点对应一个键。文件不保存 ACL 和节点类型。二进制数据和根节点的数据会被跳过并列入报告。',
   keys: '新键的结构',
   keyLayouts: { auto: '与目标一致', flat: '扁平', nested: '嵌套' },

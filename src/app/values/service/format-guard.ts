@@ -1,0 +1,59 @@
+/**
+ * Keeps an import from storing plain text on the paths of a custom format. A configuration file has what a user typed.
+ * An export has bytes that were stored, and a folder may be either, so its file counts only if it replaces an encoded
+ * value.
+ */
+
+import { createCancelSource } from '#core/tasks/cancel.ts';
+import type { JobSpec } from '#core/transfer/api.ts';
+import type { ValueGuard } from '#core/transfer/write/value-guards.ts';
+import type { FilterRunner } from '../../shared/service/filter-ports.ts';
+import type { CustomFormat } from '../contract/custom-formats.ts';
+import { findFormatForPath } from '../core/custom-formats.ts';
+
+export type CustomFormatLoader = () => Promise<{
+  readonly formats: readonly CustomFormat[];
+  readonly runFilter: FilterRunner;
+}>;
+
+/** A decoder can take a second to start. After so many plain values, the user must decide anyway. */
+const MAX_DECODED_PLAIN_VALUES = 5;
+
+/** @param profileId The saved connection of the target, if it has one. */
+export function addCustomFormatGuard<Spec extends JobSpec>(
+  spec: Spec,
+  profileId: string | null,
+  load: CustomFormatLoader,
+): Spec {
+  if (spec.kind !== 'write' || spec.from.kind !== 'file') return spec;
+  const { config, folder } = spec.from.input;
+  if (config === undefined && folder === undefined) return spec;
+
+  return { ...spec, valueGuards: [...(spec.valueGuards ?? []), createGuard(profileId, load, config === undefined)] };
+}
+
+function createGuard(profileId: string | null, load: CustomFormatLoader, mayBeExport: boolean): ValueGuard {
+  let loading: Promise<Awaited<ReturnType<CustomFormatLoader>> | null> | undefined;
+  let plainCount = 0;
+  // Each run of a decoder has a timeout of its own.
+  const { signal } = createCancelSource();
+
+  return async ({ path, data, previous }) => {
+    if (data === null || (mayBeExport && !previous?.length)) return null;
+
+    const loaded = await (loading ??= load().catch(() => null));
+    if (loaded === null) return mayBeExport ? null : { kind: 'formatsUnknown' };
+
+    const format = findFormatForPath(loaded.formats, profileId, path);
+    if (format === null) return null;
+
+    const { isEncodedText, isUnencodedText } = await import('./unencoded-text.ts');
+    const context = { runFilter: loaded.runFilter, format, path, signal };
+    if (!isUnencodedText(data)) return null;
+    if (mayBeExport && previous && isUnencodedText(previous) && !(await isEncodedText(context, previous))) return null;
+    if (plainCount < MAX_DECODED_PLAIN_VALUES && (await isEncodedText(context, data))) return null;
+
+    plainCount++;
+    return { kind: 'bypassesFormat', detail: format.name };
+  };
+}
