@@ -80,7 +80,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
     const sides = [file, rig.address, '/apps/billing'];
     try {
       const exported = await run('export', rig.address, '/apps/billing', '-o', file);
-      expect(exported.err).toContain('the export cannot restore the ACLs of 6 znodes');
+      expect(exported.err).toContain('the ACLs of 6 znodes cannot be restored');
       const [plain, lax, json] = await Promise.all([
         run('diff', ...sides),
         run('diff', ...sides, '--no-strict'),
@@ -94,7 +94,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
       await setAcl('/apps/billing/db/url', OPEN_ACL_TEXT);
       const [diff, imported] = await Promise.all([
         run('diff', ...sides),
-        run('import', ...sides, '--policy', 'overwrite'),
+        run('import', ...sides, '--policy', 'overwrite', '--keep-going'),
       ]);
       expect([diff.code, imported.code]).toEqual([1, 1]);
       expect(diff.out).toContain('differs    /db/url  acl');

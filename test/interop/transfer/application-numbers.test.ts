@@ -290,17 +290,18 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
   });
 
   test.each([
-    ['copy', () => ['copy', ...sides(), ...OVERWRITE]],
-    ['move', () => ['move', ...sides(), ...OVERWRITE]],
-    ['mirror', () => ['sh', world.address, '-c', `cp -r -f ${consoleSides()}`]],
-  ])('a %s that would leave the versions of a ClickHouse table unequal needs --yes', async (name, getCommand) => {
+    ['copy', (flags: string[]) => ['copy', ...sides(), ...OVERWRITE, ...flags]],
+    ['move', (flags: string[]) => ['move', ...sides(), ...OVERWRITE, ...flags]],
+    ['mirror', (flags: string[]) => ['sh', world.address, '-c', `cp -r -f ${flags.join(' ')} ${consoleSides()}`]],
+  ])('a %s that would leave the versions of a ClickHouse table unequal needs its option', async (name, getCommand) => {
     await createTable('a', 3);
     await createTable('b', 1);
+    const option = '--accept-table-version';
 
-    const { code, err } = await run(getCommand());
-    expect([code !== 0, err, await readVersion('b/metadata')]).toEqual([true, expect.stringContaining('--yes'), 1]);
+    const { code, err } = await run([...getCommand(['--no-keep-counters']), '--yes']);
+    expect([code !== 0, err, await readVersion('b/metadata')]).toEqual([true, expect.stringContaining(option), 1]);
 
-    const forced = await run([...getCommand(), '--yes']);
+    const forced = await run([...getCommand([option]), '--yes']);
     // A move keeps its source, which alone has the right version.
     expect([forced.code, await readVersion('b/metadata')], forced.err).toEqual([name === 'move' ? 3 : 0, 2]);
   });

@@ -288,11 +288,11 @@ class Workflow {
     const { code, out, err, asked } = await this.#zooscope(caller, ...args);
     const after = await this.#readZnodes();
     expect(readFiles(this.#folder)).toEqual(files);
-    if (asked.includes('Delete them?')) reached.askedZnodes++;
+    if (asked.includes('znodes in the target')) reached.askedZnodes++;
     if (code === 2) return expect(after).toEqual(before);
     const deleted = [...before.keys()].filter((path) => !after.has(path));
     if (caller !== 'script' && deleted.length * 2 > before.size - 1)
-      expect([caller, asked]).toEqual(['y', expect.stringContaining(`deletes ${deleted.length} of`)]);
+      expect([caller, asked]).toEqual(['y', expect.stringContaining(`delete ${deleted.length} of`)]);
     const job = (await listArchivedJobs(this.#home)).find(({ id }) => out.includes(`zooscope undo ${id}`));
     for (const path of deleted) {
       reached.archived++;

@@ -153,10 +153,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
     for (const flags of [['--dry-run'], []]) {
       const { code, out, err } = await run([...command, ...flags]);
       expect([code, out]).toEqual([1, expect.stringContaining(`skipped  ${world.root}/s  aclHidden`)]);
-      expect(err).toContain('--no-archive');
+      expect(err).toContain('--accept-acl');
     }
-    expect((await run([...command, '--no-archive', '--dry-run'])).code).toBe(0);
+    expect((await run([...command, '--accept-acl', '--dry-run'])).code).toBe(0);
 
-    expect([(await run([...command, '--no-archive'])).code, await readValues()]).toEqual([0, { p: 'v' }]);
+    expect([(await run([...command, '--accept-acl'])).code, await readValues()]).toEqual([0, { p: 'v' }]);
   });
 });

@@ -82,7 +82,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
   test('the summary counts the extra znodes that stay because a write has failed', async () => {
     await create({ extra: '' });
     await create({ locked: 'old' }, 'world:anyone:r');
-    const { code, out } = await run([...importFiles({ a: 'old', locked: 'new' }), ...MIRROR]);
+    const { code, out } = await run([...importFiles({ a: 'old', locked: 'new' }), ...MIRROR, '--keep-going']);
     expect([code, out]).toEqual([1, expect.stringContaining('skipped: 1 not deleted because another write failed')]);
   });
 
@@ -137,7 +137,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     expect(await run([...command, '--resume'], { answer: 'n' })).toMatchObject({ code: 2, writes: 0 });
     expect(await run([...command, '--resume'], { answer: 'y' })).toMatchObject({
       code: 0,
-      errBeforeWrites: expect.stringContaining(`${root}/z`),
+      asked: expect.stringContaining(`${root}/z`),
     });
   });
 
@@ -145,7 +145,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     await create({ source: '', 'source/b': '' });
     await create({ private: '' }, PRIVATE);
     const { errBeforeWrites } = await run(['copy', ...at('/source'), ...at('/private/copy'), '--accept-acl']);
-    expect(errBeforeWrites).toContain('more permissive than the ACL of the parent');
+    expect(errBeforeWrites).toContain('no such access to its parent');
   });
 
   test('a dry run predicts no denial on a server that shows it skips ACL checks', async () => {
@@ -173,11 +173,12 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
 
   test('an import that could send no write prints no undo command', async () => {
     const command = [...importFiles({ a: 'x'.repeat(9_000) }), ...OVERWRITE, '--jute-maxbuffer', '8192'];
-    expect(await run(command)).toMatchObject({ code: 1, writes: 0, undo: [] });
+    expect(await run(command)).toMatchObject({ code: 2, writes: 0, undo: [] });
+    expect(await run([...command, '--keep-going'])).toMatchObject({ code: 1, writes: 0, undo: [] });
   });
 
   test.each([
-    [100, 1],
+    [100, 2],
     [101, 0],
   ])('a private value among %i siblings that the source lacks gives exit code %i', async (siblings, code) => {
     await Promise.all(Array.from({ length: siblings - 1 }, (_, at) => superuser.create(`${root}/${at}`, null)));
@@ -199,8 +200,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
         Array.from({ length: 900 }, (_, at) => superuser.create(`${root}/z/${at}`, Buffer.alloc(bytes))),
       );
       await create({ 'z/db': 'hunter2' }, PRIVATE);
-      const { out } = await run([...importFiles({ a: 'old', b: 'hunter2' }), ...MIRROR, '--dry-run']);
-      expect(out).toContain(`${root}/b  aclNotStated`);
+      const { err } = await run([...importFiles({ a: 'old', b: 'hunter2' }), ...MIRROR, '--dry-run']);
+      expect(err).toContain(`a private value, but has a more permissive ACL: ${root}/b.`);
       await Promise.all(Array.from({ length: 900 }, (_, at) => superuser.delete(`${root}/z/${at}`, -1)));
     },
   );
@@ -253,7 +254,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
       ...flags,
     ];
     expect(await run(command, { answer: 'n' })).toMatchObject({ code: 2, writes: 0 });
-    const { code, err, out } = await run(command);
+    expect(await run(command)).toMatchObject({ code: 2, writes: 0, err: expect.stringContaining(`${root}/database`) });
+    const { code, err, out } = await run([...command, '--keep-going']);
     expect([code, err, out]).toEqual([
       1,
       expect.stringContaining('--accept-acl'),
@@ -275,8 +277,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
       await create({ team: '', other: '' });
       await create({ 'team/db': 'hunter2' }, acl);
       const files = { a: 'old', 'team/zknode.data': '', 'other/unrelated': 'public', [path]: 'rotated' };
-      const { err, errBeforeWrites } = await run([...importFiles(files), ...MIRROR]);
-      for (const text of [errBeforeWrites, err]) expect(text.match(/lacks a private znode/g)).toHaveLength(1);
+      const { err, errBeforeWrites } = await run([...importFiles(files), ...MIRROR, '--keep-going']);
+      for (const text of [errBeforeWrites, err]) expect(text.match(/a private znode that the source lacks/g)).toHaveLength(1);
       expect(await readValues()).toMatchObject({ [path]: 'rotated' });
     },
   );
@@ -296,14 +298,14 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
         });
       expect(existsSync(file)).toBe(command[0] !== 'export');
       const { code, err } = await run([...command, '--exclude', `${root}/secrets`, '--exclude', '*.tmp']);
-      expect([code, err.match(/matches no znode.*/g)]).toEqual([0, ['matches no znode: *.tmp']]);
+      expect([code, err.match(/matches no znode.*/g)]).toEqual([0, ['matches no znode: *.tmp.']]);
     }
     expect(await readValues()).toEqual({ a: 'new', secrets: 'key' });
   });
 
   test('the old znode stays if its renamed file cannot be created', async () => {
     await create({ locked: '' }, 'world:anyone:r');
-    const { code, out } = await run([...importFiles({ 'locked/a': 'old' }), ...MIRROR]);
+    const { code, out } = await run([...importFiles({ 'locked/a': 'old' }), ...MIRROR, '--keep-going']);
     expect(out).toContain(`${root}/locked/a  NoAuth`);
     expect([code, await readValues()]).toEqual([1, { a: 'old', locked: '' }]);
   });
@@ -319,14 +321,14 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     await create({ config: 'value' }, HIDDEN);
     const command = ['copy', ...at('/config'), ...at('/copy')];
     expect(await run(command)).toMatchObject({
-      code: 1,
+      code: 2,
       writes: 0,
-      out: expect.stringContaining('lock out digest:app'),
+      err: expect.stringContaining('lock out digest:app'),
     });
     expect(await run(command, { answer: '' })).toMatchObject({ code: 2, writes: 0 });
     expect(await run(command, { answer: 'y' })).toMatchObject({
       writes: 1,
-      errBeforeWrites: expect.stringContaining('may be locked out'),
+      asked: expect.stringContaining('may be locked out'),
     });
   });
 

@@ -118,7 +118,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a private value', () 
   ])('that an import %s does not reach %s open znode', async (_verb, _target, files, flags, items) => {
     await create({ open: 'old' });
     await create({ secret: SECRET }, PRIVATE);
-    const command = [...importFiles(files), ...flags];
+    const refused = [...importFiles(files), ...flags];
+    expect(await runJson(refused)).toMatchObject({ code: 2, error: 'AclNotAccepted' });
+
+    const command = [...refused, '--keep-going'];
     expect(await runJson([...command, '--dry-run'])).toMatchObject({ code: 1, items });
     expect(await runJson(command)).toMatchObject({ code: 1, items, err: expect.stringContaining('--accept-acl') });
   });

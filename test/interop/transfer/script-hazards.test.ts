@@ -212,7 +212,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
       const folder = createFolder(world.home, { ...KEPT, 'db-password': 'rotated' });
       const command = ['import', folder, ...at(), ...MIRROR, '--yes'];
       const items = ['leave db-password aclNotStated', 'leave password writesFailed'];
-      expect(await runJson(command)).toMatchObject({ code: 1, items });
+      expect(await expectRefusal(command)).toContain('--accept-acl');
+      expect(await runJson([...command, '--keep-going'])).toMatchObject({ code: 1, items });
       expect(await expectRefusal(sh(`mirror --yes 'json://${folder}' ${world.root}`))).toContain('--accept-acl');
 
       const accepted = await run([...command, '--accept-acl']);
@@ -236,7 +237,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
       await create(KEPT);
       await create({ secrets: '', 'secrets/db': 'hunter2' }, PRIVATE);
       const before = await read();
-      const command = [...importFiles({ ...KEPT, 'keys/db': 'rotated' }), ...MIRROR];
+      const command = [...importFiles({ ...KEPT, 'keys/db': 'rotated' }), ...MIRROR, '--keep-going'];
       expect([(await run(command)).code, (await run(command)).code, await read()]).toEqual([1, 1, before]);
     });
 

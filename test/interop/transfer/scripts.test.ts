@@ -91,7 +91,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
     await create({ token: 's3cr3t-token' }, PRIVATE);
     const tree = { url: 'v1', timeout: '30000' };
     const deploy = [...importFiles(tree), ...MIRROR];
-    await check(deploy, { code: 1, items: ['leave timeout aclNotStated', 'leave token writesFailed'] });
+    await check(deploy, { code: 2, error: 'AclNotAccepted' });
+    await check([...deploy, '--keep-going'], { code: 1, items: ['leave timeout aclNotStated', 'leave token writesFailed'] });
     await check([...deploy, '--accept-acl'], {
       items: ['create timeout', 'remove token'],
       warnings: ['exposesValue'],
@@ -107,7 +108,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
   test('renames the file of a private znode', async () => {
     await create({ url: 'v1' });
     await create({ token: 's3cr3t-token' }, PRIVATE);
-    await check([...importFiles({ url: 'v1', key: 's3cr3t-token' }), ...MIRROR], {
+    await check([...importFiles({ url: 'v1', key: 's3cr3t-token' }), ...MIRROR, '--keep-going'], {
       code: 1,
       items: ['leave key aclNotStated', 'leave token writesFailed'],
     });
@@ -162,7 +163,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
 
   test('deploys without credentials', async () => {
     await create({ url: 'v1' }, READABLE);
-    await check([...importFiles({ url: 'v2' }), ...OVERWRITE], { code: 1, items: ['fail url NoAuth'] }, ANONYMOUS);
+    const deploy = [...importFiles({ url: 'v2' }), ...OVERWRITE];
+    await check(deploy, { code: 2, error: 'PlanIncomplete' }, ANONYMOUS);
+    await check([...deploy, '--keep-going'], { code: 1, items: ['fail url NoAuth'] }, ANONYMOUS);
   });
 
   test('is refused a wider ACL in CI with a pseudo-terminal', async () => {

@@ -260,7 +260,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope export zk1 /app -o app-backup.jsonl.gz': { says: /\d written/ },
   'zooscope export zk1 /billing': {
     given: "zooscope create zk1 /billing/db.yml $'user: app\\npassword: hunter2\\n' -p",
-    says: /replaced the secrets of 1 znode/,
+    says: /replace the secrets of 1 znode/,
   },
   'grep -o \'"text":"user': {},
   'zooscope export zk1 /app -o app-consistent.jsonl': { says: /consistent at zxid 0x/ },

@@ -16,6 +16,9 @@ import { formatMoveCaveats } from './format-counters.ts';
 import { listCommandAcceptances } from './job-input.ts';
 import type { TransferCommand } from './parsed-command.ts';
 
+/** Matches the `T` of `The data…`, but not the first letter of `ALTER will fail…`. */
+const SENTENCE_CAPITAL = /^[A-Z](?=[a-z])/;
+
 /** The summary names what was not compared, and a command's archive has its own warning, `notRestorable`. */
 const isPrintable = ({ kind }: JobWarning): boolean =>
   !isUncomparedKind(kind) && kind !== 'notUndoable' && kind !== 'undoLimit';
@@ -56,7 +59,8 @@ export function createJobWarningPrinter(write: (text: string) => void, command: 
     printedCounts.set(warning.kind, warning.count);
     // The advice would name an option that the user has given.
     const describe = accepted.includes(warning.kind) ? describeHazard : describeHazardWithAdvice;
-    write(`zooscope: warning: ${describe(warning).text}\n`);
+    const text = describe(warning).text.replace(SENTENCE_CAPITAL, (letter) => letter.toLowerCase());
+    write(`zooscope: warning: ${text}\n`);
   };
   return {
     printNew: (warnings) => warnings.filter(({ kind }) => !printedCounts.has(kind)).forEach(print),
