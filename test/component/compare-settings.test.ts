@@ -1,23 +1,25 @@
 /** Tests the rows of single settings in Compare, their review, and the keys that are expected to differ. */
 
-import { DOMWrapper } from '@vue/test-utils';
 import { expect, test, vi } from 'vitest';
-import { h } from 'vue';
-import CompareView from '#app/compare/view/CompareView.vue';
-import ReviewView from '#app/compare/view/review/ReviewView.vue';
-import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
-import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
-import { parseAcl, type Acl } from '#core/model/acl.ts';
-import { click, isDisabled, press, waitFor, waitForText } from './support/controls.ts';
-import { openWindow } from './support/window.ts';
+import { useLensesStore } from '#features/lenses/view/store.ts';
+import { click, fill, isDisabled, waitFor, waitForText } from './support/controls.ts';
+import {
+  checkRows,
+  findRow,
+  listNames,
+  listRows,
+  listSelected,
+  mark,
+  openComparison,
+  openRestore,
+  waitForPlan,
+  type Znodes,
+} from './support/differences.ts';
 
 vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
   __esModule: true,
   default: { inheritAttrs: false, render: () => null },
 }));
-
-/** The values of a znode in /a and in /b. */
-type Znodes = Record<string, readonly [string | null, string | null]>;
 
 const APP: Znodes = {
   app: [
@@ -26,128 +28,127 @@ const APP: Znodes = {
   ],
 };
 
-const listRows = (table = '.compare-table') => [...document.querySelectorAll(`${table} [role=option]`)];
-const getName = (row: Element) => row.querySelector('.part, .node-name')?.textContent;
-const listNames = (): (string | undefined)[] => listRows().map(getName);
-
-async function checkRows(...names: string[]): Promise<void> {
-  for (const name of names) await new DOMWrapper(listRows().find((row) => getName(row) === name)).trigger('click');
-}
-
-async function mark(item: string, ...names: string[]): Promise<void> {
-  await checkRows(...names);
-  await press('Expected to differ', 'Enter');
-  const findItem = () =>
-    [...document.querySelectorAll('[role=menuitem]')].find((each) => each.textContent.includes(item));
-  await waitFor(() => expect(findItem()).toBeDefined());
-  await new DOMWrapper(findItem()).trigger('click');
-}
-
-async function openComparison(znodes: Znodes, isSourcePrivate = false) {
-  const { harness, connectionId, show, readAcl, logIn } = await openWindow({
-    environment: 'production',
-    readOnly: false,
-  });
-  const { ensemble } = harness;
-  const sourceAcl = isSourcePrivate ? [parseAcl(`${await logIn('ann')}:cdrwa`) as Acl] : undefined;
-  for (const root of ['/a', '/b']) ensemble.put(root);
-  for (const [name, [a, b]] of Object.entries(znodes)) {
-    if (a !== null) ensemble.put(`/a/${name}`, a, sourceAcl);
-    if (b !== null) ensemble.put(`/b/${name}`, b);
-  }
-
-  const side = (path: string) => ({ kind: 'live', connectionId, path }) as const;
-  const work = { kind: 'compare', a: side('/a'), b: side('/b'), acl: true, ephemerals: false } as const;
-  const { jobId } = await useJobsStore().startReadJob(work, false);
-  const reviews = useReviewsStore();
-  await show(() =>
-    h('div', [
-      h(CompareView, { connectionId, subject: jobId }),
-      [...reviews.bySubject].map(([subject, request]) => h(ReviewView, { subject, request })),
-    ]),
-  );
-  await waitFor(() => expect(listRows()).not.toEqual([]));
-
-  const read = (path: string): string => new TextDecoder().decode(ensemble.node(path).data ?? undefined);
-  return { harness, ensemble, read, readAcl };
-}
-
-test('each setting has a row with its masks, and copying one on production changes nothing else', async () => {
+test('each setting has a row with its masks, and three clicks copy one on production, and nothing else', async () => {
   const { read } = await openComparison(APP);
   expect(listNames()).toEqual(['app', 'db.host', 'db.password', 'cache.pool', 'Layout']);
   await waitForText('4 differences');
   expect(listRows()[2]?.textContent).toContain('Secret differs');
   expect(document.querySelector('.compare-table')?.innerHTML).not.toContain('hunter');
 
+  await click('Copy to /b');
   await checkRows('cache.pool');
-  await click('Copy to /b…');
   await waitForText('Change 1 setting');
   await click('Copy 1 znode');
   await waitFor(() => expect(read('/b/app')).toBe(APP['app']![1]!.replace('pool: 5', 'pool: 50')));
+});
+
+test('a click on a row selects nothing, no direction is preselected, and another one clears the ticks', async () => {
+  await openComparison(APP);
+  await findRow('db.host').trigger('click');
+  await checkRows('cache.pool');
+  await waitForText('Choose a direction');
+  expect(await isDisabled('Copy 0 znodes')).toBe(true);
+
+  await click('Copy to /b');
+  expect(listSelected()).toEqual(['cache.pool']);
+  await click('Copy to /a');
+  expect(listSelected()).toEqual([]);
+});
+
+test('a selection survives the filters, and the button counts its hidden rows and deletions', async () => {
+  const plain = Object.fromEntries(['c', 'd', 'e'].map((name) => [name, ['1', '2'] as const]));
+  const { ensemble, read } = await openComparison({ ...APP, ...plain, old: [null, 'x'] });
+  await click('Copy to /b');
+  await checkRows('cache.pool', 'old');
+  await fill('Filter by path or key', 'host');
+  await click('Different (7)');
+  await click('Select all differences');
+
+  await fill(/to confirm/, 'b');
+  const label = 'Copy 1 znode and delete 1 znode (2 hidden rows)';
+  await click(label);
+  // The fake server cannot count a subtree, so any deletion looks large.
+  await waitForText('Delete most of the target?');
+  await click(label);
+  await waitFor(() =>
+    expect(read('/b/app')).toBe(APP['app']![1]!.replace('5\n', '50\n').replace('host: b', 'host: a')),
+  );
+  expect([read('/b/c'), ensemble.nodes.has('/b/old')]).toEqual(['2', false]);
 });
 
 test.each([
   [['ssl.store', 'ssl.type'], '/b', 'Remove 2 settings'],
   [['port', 'ssl.type'], '/b', 'Remove 1 setting and change 1'],
   [['port', 'ssl.type'], '/a', 'Change 2 settings'],
-])('the review of %j to %s says: %s', async (keys, target, effect) => {
+])('the plan of %j to %s says: %s', async (keys, target, effect) => {
   await openComparison({ app: ['port=80\n', 'port=443\nssl.store=a.p12\nssl.type=PKCS12\n'] });
+  await click(`Copy to ${target}`);
   await checkRows(...keys);
-  await click(`Copy to ${target}…`);
   await waitForText(effect);
 });
 
 test('formatting is copied only with every setting, as the whole value', async () => {
   await openComparison(APP);
+  await click('Copy to /b');
   await checkRows('Layout');
-  await waitForText('4 selected');
+  expect(listSelected()).toEqual(listNames());
   await checkRows('db.host');
-  await waitForText('2 selected');
+  expect(listSelected()).toEqual(['db.password', 'cache.pool']);
 
   await checkRows('app');
-  await click('Copy to /b…');
   await waitForText('Overwrite the data');
   expect(await isDisabled('Copy 1 znode')).toBe(true);
 });
 
-test('a write of another client after the review stops the whole transaction', async () => {
+test('a write of another client after the plan stops the whole transaction, and clears its row', async () => {
   const { ensemble, read } = await openComparison({ ...APP, flags: ['{"beta": true}', '{"beta": false}'] });
+  await click('Copy to /b');
   await checkRows('cache.pool', 'beta');
-  await click('Copy to /b…');
   await waitForText('Atomic');
 
   ensemble.put('/b/flags', '{"beta": false, "new": 1}');
   await click('Copy 2 znodes');
-  await waitForText('Skip it: changed after the preview');
+  await waitForText('/b/flags changed after the preview');
+  await waitFor(() => expect(listSelected()).toEqual(['cache.pool']));
   expect([read('/b/app'), read('/b/flags')]).toEqual([APP['app']![1], '{"beta": false, "new": 1}']);
+});
+
+test.each(['/a/app', '/b/app'])('a row is not copied if %s has changed since it was shown', async (path) => {
+  const { ensemble, read } = await openComparison(APP);
+  ensemble.put(path, read(path).replace('pool: 5', 'pool: 7'));
+  await click('Copy to /b');
+  await checkRows('cache.pool');
+  await waitForText('1 selected znode has changed since its row was listed: /b/app');
+  expect(await isDisabled('Copy 1 znode')).toBe(true);
+
+  await click('Compare again');
+  await waitFor(() => expect(findRow('cache.pool').text()).toContain('7'));
+  expect(listSelected()).toEqual([]);
 });
 
 test('a setting is not copied into a value that can no longer be parsed', async () => {
   const { ensemble } = await openComparison(APP);
-  await checkRows('cache.pool');
   ensemble.put('/b/app', '{broken');
-  await click('Copy to /b…');
+  await click('Copy to /b');
+  await checkRows('cache.pool');
   await waitForText('Skip it: the values can no longer be compared by setting');
 });
 
-test('a setting does not take the ACL along, and one of a private znode is not preselected', async () => {
-  const { read, readAcl } = await openComparison(APP, true);
+test('a setting does not take the ACL along, and one of a private znode warns and needs the name', async () => {
+  const { read, readAcl } = await openComparison(APP, { isSourcePrivate: true });
   expect(listNames().at(-1)).toBe('Attributes');
+  await click('Copy to /b');
   await checkRows('cache.pool');
-  await click('Copy to /b…');
-  await waitForText('If selected: may expose a private value');
+  await waitForText('may get a private value');
+  expect(await isDisabled('Copy 1 znode')).toBe(true);
 
-  await new DOMWrapper(listRows('.review-table')[0]?.querySelector('.check')).trigger('click');
-  await waitForText('Change 1 setting');
-  document
-    .querySelectorAll<HTMLInputElement>('.consent input')
-    .forEach((input) => void new DOMWrapper(input).setValue('b'));
+  await fill(/to confirm/, 'b');
   await click('Copy 1 znode');
   await waitFor(() => expect(read('/b/app')).toContain('pool: 50'));
   expect(readAcl('/b/app')).toEqual(['world:anyone:cdrwa']);
 });
 
-test('expected rows are folded and left out of Select all, but a missing key is not expected', async () => {
+test('expected rows are folded. A missing key is still shown, but Select all leaves it out too', async () => {
   const { read } = await openComparison({ ...APP, new: ['db.host=a\nport=1\n', 'port=1\nlog=on\n'] });
   await mark('Mark in all znodes', 'db.host', 'db.password');
   await waitForText('3 unexpected differences');
@@ -155,11 +156,11 @@ test('expected rows are folded and left out of Select all, but a missing key is 
 
   await click(/^Show \d expected/);
   await waitFor(() => expect(listNames()).toContain('db.password'));
+  await click('Copy to /b');
   await click('Select all differences');
-  await waitForText('3 selected');
-  await click('Copy to /b…');
+  await waitForText('1 marked setting is left out, unless you select its own row: db.host in /b/new.');
   await click('Copy 2 znodes');
-  await waitFor(() => expect(read('/b/new')).toBe('db.host=a\nport=1\n'));
+  await waitFor(() => expect(read('/b/new')).toBe('port=1\n'));
   expect(read('/b/app')).toBe(APP['app']![1]!.replace('pool: 5', 'pool: 50'));
 });
 
@@ -182,26 +183,40 @@ test('a pair with only expected differences says so, and its marks hold no value
   await waitForText('1 unexpected difference');
 });
 
+test('Mark in all znodes marks the plain znodes of that name', async () => {
+  const differing = ['1', '2'] as const;
+  await openComparison({ host: differing, shop: ['', ''], 'shop/host': differing, 'shop/port': differing });
+  await mark('Mark in all znodes', 'host');
+  await waitFor(() => expect(listNames()).toEqual(['shop/port']));
+});
+
 test('a znode whose whole value is masked shows no keys', async () => {
   await openComparison({ credentials: ['{"ann": "one"}', '{"ann": "two"}'] });
   expect(listNames()).toEqual(['credentials']);
 });
 
-test('Select all leaves out a value that may hold an expected key, but not a plain one', async () => {
-  const withAlias = (host: string) => `db: &db\n  host: ${host}\ncopy: *db\n`;
-  const broken = ['db:\n\thost: [a\n', 'db:\n  host: b\n'] as const;
-  await openComparison({ ...APP, broken, shared: [withAlias('a'), withAlias('b')], timeout: ['1', '2'] });
-  await waitForText('Data (has YAML aliases)');
-  await mark('Mark in all znodes', 'db.host', 'db.password');
-  await waitForText('4 unexpected differences');
-
-  await click('Select all differences');
-  const selected = listRows().filter((row) => row.getAttribute('aria-selected') === 'true');
-  expect(selected.map(getName)).toEqual(['app', 'cache.pool', 'timeout']);
+test('a value that a lens calls secret shows no settings, and is selected whole', async () => {
+  await openRestore(APP, () => void vi.spyOn(useLensesStore(), 'isSecret').mockReturnValue(true));
+  expect(listNames()).toEqual(['app']);
+  expect(listSelected()).toEqual(['app']);
 });
 
-test('the rows and the diff mask the whole password of a znode named *.properties', async () => {
+test('the rows mask the whole password of a znode named *.properties', async () => {
   await openComparison({ 'app.properties': ['password: a #hunter1\nhost: a\n', 'password: a #hunter2\nhost: a\n'] });
-  await waitForText('password: ••••••');
+  await waitForText('Show changed secrets');
   expect(document.body.textContent).not.toContain('hunter');
+});
+
+test('a restore puts back one setting, and keeps a later change beside it', async () => {
+  const { read } = await openRestore({ app: ['pool=5\nlog=info\n', 'pool=50\nlog=debug\n'], flag: ['on', 'off'] });
+  expect(listSelected()).toEqual(['app', 'pool', 'log', 'flag']);
+  expect(findRow('pool').text()).toMatch(/50.*5/);
+
+  await checkRows('log');
+  await waitForPlan();
+  await click('Refresh');
+  await waitForPlan();
+  expect(listSelected()).toEqual(['pool', 'flag']);
+  await click('Restore 2 znodes');
+  await waitFor(() => expect([read('/b/app'), read('/b/flag')]).toEqual(['pool=5\nlog=debug\n', 'on']));
 });

@@ -6,7 +6,7 @@ import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { click, findControl, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
-vi.mock('#app/compare/view/DifferencePane.vue', () => ({ __esModule: true, default: () => h('p') }));
+vi.mock('#app/jobs/view/JobItemDiff.vue', () => ({ __esModule: true, default: () => h('p') }));
 
 const NAMES = ['job-3', 'job-20', 'job-100'];
 
@@ -52,12 +52,12 @@ test('while a refresh has no result, the filters count the rows that are still s
   harness.ensemble.before = () => released;
   await click('Refresh');
   await waitFor(() => expect(jobs.byId.has(previous!)).toBe(false));
-  await findControl('All 3');
+  await findControl('All (3)');
   expect(listRows()).toEqual(NAMES);
 
   harness.ensemble.put('/b/job-3');
   release();
-  await waitForText('All 2');
+  await waitForText('All (2)');
 });
 
 test('a copied row whose values have not been read says so, instead of showing empty values', async () => {

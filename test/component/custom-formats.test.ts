@@ -557,7 +557,14 @@ describe('comparisons', () => {
       hasCustomFormat: () => true,
       isMasked: () => false,
     });
-    const props = { jobId: 'j', rows: [row], checked: new Set<string>(), readsValues: true, active: 0 };
+    const props = {
+      tableId: 'compare',
+      valuesJobId: 'j',
+      rows: [row],
+      notes: [],
+      checkStateOf: () => undefined,
+      active: 0,
+    };
     await show(() => h(DifferenceTable, { ...props, sides: [toSide('a'), toSide('b')] }));
     const listCells = () => [...document.querySelectorAll('.side.value')].map((cell) => cell.textContent);
     await waitFor(() => expect(listCells()).toEqual(['raw bytesone', 'one↵']));

@@ -57,9 +57,9 @@ test("the review of a profile's document selects no deletion, and asks before it
   const reviews = useReviewsStore();
   let review: { state: ReturnType<typeof useReviewPreview>; applying: ReturnType<typeof useReviewApply> } | undefined;
   const Review = defineComponent(() => {
-    const [subject, request] = [...reviews.bySubject][0]!;
+    const request = [...reviews.bySubject.values()][0]!;
     const state = useReviewPreview(() => request.work);
-    review = { state, applying: useReviewApply(subject, () => request, state) };
+    review = { state, applying: useReviewApply({ ...state, request: () => request, onStarted: () => undefined }) };
     return () => null;
   });
   await show(() => h('div', reviews.bySubject.size > 0 ? [h(Review)] : []));
@@ -70,7 +70,7 @@ test("the review of a profile's document selects no deletion, and asks before it
   await click('Preview');
   await waitFor(() => expect(review?.applying.counts.value).toMatchObject({ writes: 2, deletions: 0 }));
   const { state, applying } = review!;
-  state.selected.value = new Set(['a', 'b', 'c']);
+  state.list.ticks.value = { ids: new Set(['a', 'b', 'c']), own: new Set() };
   await applying.apply();
   expect([applying.isConfirming.value, applying.deletion.value]).toEqual([true, { deleted: 3, total: 5 }]);
 });

@@ -2,13 +2,11 @@
 
 import { expect, test, vi } from 'vitest';
 import { h } from 'vue';
-import DifferenceValues from '#app/compare/view/DifferenceValues.vue';
 import ChildValueCell from '#app/explorer/view/ChildValueCell.vue';
 import ValueEditDiff from '#app/explorer/view/dialogs/ValueEditDiff.vue';
 import NodeDiff from '#app/jobs/view/NodeDiff.vue';
 import { OPEN_ACL, READ_ACL } from '#core/model/acl.ts';
 import { useLensesStore } from '#features/lenses/view/store.ts';
-import type { TransferZnodeResult } from '#app/jobs/view/stores/jobs.ts';
 import ValueDiff from '#app/watches/view/ValueDiff.vue';
 import { createNodeReadResult, toUtf8Bytes } from '../unit/app/shared/view/fake-api.ts';
 import { openWindow } from './support/window.ts';
@@ -38,13 +36,6 @@ const DIFFS = {
     }),
   History: (connectionId: string) =>
     h(ValueDiff, { connectionId, path: '/a', before: toColumn(BEFORE), after: toColumn(AFTER) }),
-  Compare(connectionId: string) {
-    const toSide = (key: 'a' | 'b') =>
-      ({ key, name: key, badgeId: undefined, source: { kind: 'live', connectionId, path: `/${key}` } }) as const;
-    const item = { path: 'port', action: 'change', differences: ['data'] } as unknown as TransferZnodeResult;
-    const pair = { a: toNode(BEFORE), b: toNode(AFTER) };
-    return h(DifferenceValues, { pair, item, sides: [toSide('a'), toSide('b')] });
-  },
 };
 
 test.each(Object.entries(DIFFS))('%s marks trailing whitespace, and keeps the text of the line', async (_, render) => {

@@ -127,7 +127,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'cleanup a
     await dialog.getByRole('button', { name: 'Compare' }).click();
     await page.getByText('The sequence counter of 1 znode differs: /blocks.').waitFor();
     await captureScreenshotVariants(app, page, 'counters-compare-note');
-    await page.getByRole('checkbox', { name: 'Sequence counters' }).check();
+    await page.locator('.compare-view').getByRole('button', { name: 'Options' }).click();
+    await page.getByRole('menuitemcheckbox', { name: 'Compare sequence counters' }).click();
     await page.locator('.compare-view').getByRole('button', { name: 'Compare', exact: true }).click();
     await page.getByText('0000000006').waitFor();
     await captureScreenshotVariants(app, page, 'counters-compare');

@@ -193,7 +193,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
     const compare = getJobTab(page, 'Compare');
     await compare.getByText('2 could not be compared').waitFor();
     await compare.getByText('0 identical znodes').waitFor();
-    await compare.getByText('Not compared 2').click();
+    await compare.getByText('Not compared (2)').click();
     await getDifferenceRow(page, '/').getByText('digest hashes are hidden').waitFor();
     await captureScreenshotVariants(app, page, 'rig-review-compare');
   });

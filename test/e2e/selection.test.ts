@@ -4,7 +4,7 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { getDifferenceRow, waitForJobAndOpenDetail } from './support/activity.ts';
+import { chooseCopyTarget, getDifferenceRow, toggleReviewRow, waitForJobAndOpenDetail } from './support/activity.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
@@ -147,10 +147,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     await dialog.getByRole('combobox', { name: 'Path' }).fill('/sides/b');
     await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
     await getDifferenceRow(page, 'x').waitFor();
-    expect(await page.getByRole('button', { name: 'Copy to /sides/a…' }).isDisabled()).toBe(true);
-    await getDifferenceRow(page, 'y').click();
+    await chooseCopyTarget(page, '/sides/a');
+    expect(await page.getByRole('button', { name: 'Copy 0 znodes' }).isDisabled()).toBe(true);
+    await toggleReviewRow(page, 'y');
     await captureScreenshotVariants(app, page, 'selection-compare');
-    await page.getByRole('button', { name: 'Copy to /sides/a…' }).click();
     await page.getByRole('button', { name: 'Copy 1 znode' }).click();
     await waitForJobAndOpenDetail(page, 'Copy');
     expect([await readValue('/sides/a/x'), await readValue('/sides/a/y')]).toEqual(['1', '2']);

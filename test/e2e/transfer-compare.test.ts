@@ -8,10 +8,10 @@ import { PROFILE_DEFAULTS } from '../../src/app/connections/contract/connections
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
+  chooseCopyTarget,
   getActivityRows,
   getDifferenceRow,
   getJobTab,
-  getReview,
   toggleReviewRow,
   openActivity,
   waitForJobAndOpenDetail,
@@ -74,14 +74,12 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     await getDifferenceRow(page, 'database/n-2').getByText('Only in kept.jsonl.gz').waitFor();
     await getDifferenceRow(page, 'database/n-1').getByText('value 1').waitFor();
     await getDifferenceRow(page, 'database/n-1').getByText('changed').waitFor();
+    expect(await page.getByRole('radio', { name: /^Copy to/ }).allTextContents()).toEqual(['Copy to orders']);
+    await chooseCopyTarget(page, 'orders');
     await page.getByRole('checkbox', { name: 'Select all differences' }).click();
-    expect(await page.getByRole('button', { name: 'Copy to kept.jsonl.gz…' }).isDisabled()).toBe(true);
+    await page.getByText('1 existing znode gets a more permissive ACL: /kept/limits').waitFor();
     await captureScreenshot(page, 'transfer-compare-file');
-    await page.getByRole('button', { name: 'Copy to orders…' }).click();
-    // The exported ACL is wider than the current one, so it is not preselected.
-    await getReview(page).getByRole('button', { name: 'Import 2 znodes' }).waitFor();
-    await toggleReviewRow(page, 'limits');
-    await getReview(page).getByRole('button', { name: 'Import 3 znodes' }).click();
+    await page.getByRole('button', { name: 'Import 3 znodes' }).click();
     await waitForJobAndOpenDetail(page, 'Import');
     expect(await readValue('/kept/database/n-1')).toBe('value 1');
     expect(await readValue('/kept/database/n-2')).toBe('value 2');
@@ -128,20 +126,19 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     const compare = getJobTab(page, 'Compare');
     await compare.getByText('6 differences').waitFor();
     await getDifferenceRow(page, 'password').getByText('••••••').first().waitFor();
-    for (const path of ['ranking', 'retry', 'checkout']) await getDifferenceRow(page, path).click();
-    await compare.getByRole('heading', { name: '/config/checkout' }).waitFor();
+    for (const path of ['ranking', 'retry', 'checkout']) await toggleReviewRow(page, path);
+    await compare.getByText('prod: does not exist').waitFor();
     await compare.getByRole('button', { name: 'Open znode in staging' }).click();
     const editor = page.getByRole('region', { name: 'Znode /config/checkout (staging)', exact: true });
     await editor.locator('.view-lines').getByText('true', { exact: true }).waitFor();
     await captureScreenshotVariants(app, page, 'compare-split');
     expect(await findAxeViolations(page)).toEqual([]);
-    await compare.getByRole('button', { name: 'Copy to prod…' }).click();
-    const review = getReview(page);
-    expect(await review.getByRole('button', { name: 'Copy 3 znodes' }).isDisabled()).toBe(true);
-    await review.getByLabel(/^Type “config” to confirm/).fill('config');
+    await chooseCopyTarget(page, 'prod');
+    expect(await compare.getByRole('button', { name: 'Copy 3 znodes' }).isDisabled()).toBe(true);
+    await compare.getByLabel(/^Type “config” to confirm/).fill('config');
     await captureScreenshot(page, 'compare-copy');
     // A repeated Enter in the confirmation field must not start a second job.
-    await review.getByLabel(/^Type “config” to confirm/).evaluate((field) => {
+    await compare.getByLabel(/^Type “config” to confirm/).evaluate((field) => {
       for (const repeat of [false, true])
         field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', repeat, bubbles: true }));
     });

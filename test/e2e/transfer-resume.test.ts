@@ -11,6 +11,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import {
   getActivityRows,
+  chooseCopyTarget,
   getDifferenceRow,
   getJobTab,
   setRateLimit,
@@ -132,7 +133,7 @@ describeWithPrerequisites(
       await differences.press('End');
       await differences.press(' ');
       await captureScreenshot(page, 'transfer-compare-ticked');
-      await page.getByRole('button', { name: 'Copy to /to…' }).click();
+      await chooseCopyTarget(page, '/to');
       await page.getByRole('button', { name: 'Copy 1 znode' }).click();
       await waitForJobAndOpenDetail(page, 'Copy');
       await retryUntilPasses(async () => expect(await readValue('/to/n-8')).toBe('value 8'));

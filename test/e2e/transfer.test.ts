@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
   getActivityRows,
+  chooseCopyTarget,
   getDifferenceRow,
   getJobTab,
   getReview,
@@ -205,7 +206,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     expect(await readValue('/onto/features/n-7')).toBe('value 7');
   });
 
-  test('two subtrees are compared, and the selected differences are applied to one side after a preview', async () => {
+  test('two subtrees are compared, and the selected differences are applied to one side', async () => {
     const { page } = await suite.openShared();
     await createTree('/left');
     await createTree('/right');
@@ -227,25 +228,23 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await getDifferenceRow(page, 'limits').click();
     await diffs.getByText('world:anyone:crwa', { exact: true }).waitFor();
     await getDifferenceRow(page, 'who').click();
-    await diffs.getByText('ephemeral · version 0 · 4 B').waitFor();
-    await diffs.getByText('persistent · version 0 · 4 B').waitFor();
-    await compare.getByRole('button', { name: 'Clear selection' }).click();
+    await diffs.getByText('/left: ephemeral, 4 B, version 0').waitFor();
+    await diffs.getByText('/right: persistent, 4 B, version 0').waitFor();
     await getDifferenceRow(page, 'features/n-3').click();
-    await diffs.locator('del', { hasText: 'value 3' }).waitFor();
-    await diffs.locator('ins', { hasText: 'changed' }).waitFor();
+    await diffs.locator('.editor.original .view-line', { hasText: 'value' }).waitFor();
+    await diffs.locator('.editor.modified .view-line', { hasText: 'changed' }).waitFor();
     await compare.getByRole('button', { name: 'Swap sides' }).click();
-    await diffs.locator('ins', { hasText: 'value 3' }).waitFor();
+    await diffs.locator('.editor.original .view-line', { hasText: 'changed' }).waitFor();
     await captureScreenshot(page, 'transfer-compare');
 
-    await getDifferenceRow(page, 'limits/n-4').click();
-    await getDifferenceRow(page, 'database/extra').getByText('Only in /right').click();
-    await compare.getByRole('button', { name: 'Copy to /right…' }).click();
-    const review = getReview(page);
-    // Neither the deletion nor the znode that allows more than its parent is preselected.
-    await review.getByRole('button', { name: 'Copy 1 znode', exact: true }).waitFor();
-    await toggleReviewRow(page, 'limits/n-4');
-    await toggleReviewRow(page, 'database/extra');
-    const apply = review.getByRole('button', { name: 'Copy 2 znodes and delete 1 znode' });
+    // The rows that were only looked at are not selected, and the footer's warnings move no row.
+    await chooseCopyTarget(page, '/right');
+    const findLastRow = () => getDifferenceRow(page, 'who').boundingBox();
+    const lastRow = await findLastRow();
+    for (const path of ['features/n-3', 'limits/n-4', 'database/extra']) await toggleReviewRow(page, path);
+    const apply = compare.getByRole('button', { name: 'Copy 2 znodes and delete 1 znode' });
+    await compare.getByRole('alert').getByText('/right/limits/n-4').waitFor();
+    expect(await findLastRow()).toEqual(lastRow);
     await apply.waitFor();
     await captureScreenshot(page, 'transfer-apply');
     expect(await readValue('/right/features/n-3')).toBe('changed');
@@ -257,7 +256,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     expect(await suite.other.exists('/right/database/n-1')).not.toBeNull();
   });
 
-  test('the review asks with the numbers before it deletes most of the target', async () => {
+  test('a comparison asks with the numbers before it deletes most of the target', async () => {
     const { page, app } = await suite.openShared();
     for (const path of ['/few', '/few/config', '/most', '/most/config', '/most/a', '/most/b'])
       await suite.other.create(path, 'same');
@@ -266,10 +265,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     const compareDialog = page.getByRole('dialog', { name: 'Compare few' });
     await compareDialog.getByRole('combobox', { name: 'Path' }).fill('/most');
     await compareDialog.getByRole('button', { name: 'Compare', exact: true }).click();
-    for (const name of ['a', 'b']) await getDifferenceRow(page, name).getByText('Only in /most').click();
-    await getJobTab(page, 'Compare').getByRole('button', { name: 'Copy to /most…' }).click();
+    await chooseCopyTarget(page, '/most');
     for (const name of ['a', 'b']) await toggleReviewRow(page, name);
-    const apply = getReview(page).getByRole('button', { name: 'Delete 2 znodes' });
+    const apply = getJobTab(page, 'Compare').getByRole('button', { name: 'Delete 2 znodes' });
     const question = page.getByRole('alertdialog', { name: 'Delete most of the target?' });
     await apply.click();
     await question.getByText('This deletes 2 of the 3 znodes in /most.').waitFor();

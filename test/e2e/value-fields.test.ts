@@ -4,11 +4,13 @@ import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import {
+  chooseCopyTarget,
   getActivityRows,
   getDifferenceRow,
   getJobTab,
   getReview,
   openActivity,
+  toggleReviewRow,
   waitForJobAndOpenDetail,
 } from './support/activity.ts';
 import { captureScreenshot, captureScreenshotVariants } from './support/browser.ts';
@@ -38,6 +40,59 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the setti
     await pane.locator('.view-line').first().waitFor();
     return { page, app, pane };
   }
+
+  test('the differences get the room, the diff opens at a setting, and a review keeps what is marked', async () => {
+    const toText = (env: string) =>
+      Array.from(
+        { length: 40 },
+        (_, at) => `key${at}=${at === 0 ? 'jdbc:postgresql://a.long.common.start/' : ''}${env}\n`,
+      ).join('');
+    for (const env of ['test', 'live']) {
+      await suite.other.create(`/${env}`, '');
+      await suite.other.create(`/${env}/app`, toText(env));
+      await suite.other.create(`/${env}/xml`, `<key0>${env}</key0>`);
+    }
+    const { page, app } = await suite.open(undefined, { environment: 'development' });
+    const compare = getJobTab(page, 'Compare');
+    await clickTreeRowMenuItem(page, '/test', 'Compare with…');
+    await page.getByRole('dialog').getByRole('combobox', { name: 'Path' }).fill('/live');
+    await page.getByRole('dialog').getByRole('button', { name: 'Compare', exact: true }).click();
+    await compare.locator('.view-line').first().waitFor();
+
+    const countFitting = async (area: string, item: string): Promise<number> => {
+      const [outer, inner] = await Promise.all([area, item].map((each) => compare.locator(each).first().boundingBox()));
+      return Math.floor((outer?.height ?? 0) / (inner?.height ?? 1));
+    };
+    for (const [width, height, least] of [
+      [1440, 900, 10],
+      [1280, 720, 6],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await expect.poll(() => countFitting('[role=listbox]', '[role=option]')).toBeGreaterThanOrEqual(least);
+      await expect.poll(() => countFitting('.monaco-diff-editor', '.view-line')).toBeGreaterThanOrEqual(least);
+      await captureScreenshot(page, `fields-room-${height}`);
+    }
+
+    await toggleReviewRow(page, 'key0');
+    await compare.getByRole('button', { name: 'Expected to differ' }).click();
+    await page.getByRole('menuitem', { name: 'Mark in all znodes' }).click();
+    await compare.getByLabel('Filter by path or key').fill('key30');
+    await getDifferenceRow(page, 'key30').click();
+    await compare.locator('.editor.modified .view-line', { hasText: 'key30=' }).waitFor();
+
+    await clickTreeRowMenuItem(page, '/test', 'Copy to…');
+    await page.getByRole('dialog').getByRole('combobox', { name: 'Path' }).fill('/live');
+    await page.getByRole('dialog').getByRole('button', { name: 'Preview' }).click();
+    const review = getReview(page);
+    await review.getByText('key0 in /live/app, key0 in /live/xml').waitFor();
+    const apply = review.getByRole('button', { name: 'Copy 1 znode', disabled: false });
+    await apply.waitFor();
+    await captureScreenshotVariants(app, page, 'fields-marked');
+    expect(await findAxeViolations(page)).toEqual([]);
+    await apply.click();
+    await expect.poll(() => readValue('/live/app'), { timeout: 20_000 }).toBe(toText('test').replace('test', 'live'));
+    expect(await readValue('/live/xml')).toBe('<key0>live</key0>');
+  });
 
   test('Compare promotes settings and a whole znode in one transaction, which can be undone', async () => {
     const yaml = (env: string, retries: number) =>
@@ -72,20 +127,19 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the setti
     expect(await compare.getByRole('listbox').innerHTML()).not.toContain('s3cret');
     expect(await findAxeViolations(page)).toEqual([]);
 
-    for (const key of ['db.url', 'db.password', 'env']) await getDifferenceRow(page, key).first().click();
+    for (const key of ['db.url', 'db.password', 'env'])
+      await getDifferenceRow(page, key).first().locator('.check').click();
     await compare.getByRole('button', { name: 'Expected to differ' }).click();
     await page.getByRole('menuitem', { name: 'Mark in all znodes' }).click();
     await compare.getByText('4 unexpected differences').waitFor();
 
+    await chooseCopyTarget(page, '/prod');
     await compare.getByRole('checkbox', { name: 'Select all differences' }).click();
+    await compare.getByLabel(/^Type “prod” to confirm/).fill('prod');
+    await getDifferenceRow(page, 'cache.pool').click();
+    await compare.locator('.view-line', { hasText: 'pool' }).waitFor();
     await captureScreenshotVariants(app, page, 'fields-expected');
-    await compare.getByRole('button', { name: 'Copy to /prod…' }).click();
-    await getReview(page)
-      .getByLabel(/^Type “prod” to confirm/)
-      .fill('prod');
-    await getReview(page).locator('.view-line', { hasText: 'pool' }).waitFor();
-    await captureScreenshotVariants(app, page, 'fields-review');
-    await getReview(page).getByRole('button', { name: 'Copy 3 znodes' }).click();
+    await compare.getByRole('button', { name: 'Copy 3 znodes' }).click();
     await compare.getByText('No unexpected differences').waitFor();
     await captureScreenshotVariants(app, page, 'fields-clean');
 

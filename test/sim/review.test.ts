@@ -2,12 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { parseStoredJob, serializeStoredJob } from '../../src/app/jobs/service/job-record.ts';
-import {
-  findChangedRows,
-  listShownRows,
-  preselectRows,
-  setRowsSelected,
-} from '../../src/app/compare/view/review/review-selection.ts';
+import { setDifferencesSelected } from '../../src/app/compare/view/difference-selection.ts';
+import { findChangedRows, listShownRows, preselectRows } from '../../src/app/compare/view/review/review-selection.ts';
 import { encodeUtf8 } from '../../src/core/base/utf8.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { KeeperError } from '../../src/core/model/errors.ts';
@@ -66,7 +62,7 @@ async function setUpChanged() {
   for (const path of ['/t/gone/child', '/t/gone']) await edit.delete(path);
   for (const path of ['/t/trial', '/t/trial/x']) await edit.create(path);
   const { rows, apply } = await world.review();
-  return { ...world, rows, apply, all: setRowsSelected(rows, new Set(), rows, true) };
+  return { ...world, rows, apply, all: setDifferencesSelected(rows, new Set(), rows, true) };
 }
 
 test('a review lists every difference, and preselects neither a deletion nor a wider ACL', async () => {
@@ -91,7 +87,7 @@ test('a row takes along the rows that depend on it', async () => {
   const { rows, all } = await setUpChanged();
   const toggle = (from: Set<string>, path: string, isSelected: boolean) =>
     [
-      ...setRowsSelected(
+      ...setDifferencesSelected(
         rows,
         from,
         rows.filter((row) => row.path === path),
@@ -111,9 +107,9 @@ test('a refresh keeps the choices, and clears the rows that another client has t
   for (const path of ['/t/a', '/t/same', '/t/trial/x']) await edit.set(path, 'newer');
   const refreshed = (await review()).rows;
   expect([...preselectRows(refreshed, { rows, selected: all, isRefresh: true })]).toEqual(['b', 'gone', 'gone/child']);
-  const changed = findChangedRows(refreshed, { rows, changed: new Set() });
+  const changed = findChangedRows(refreshed, rows);
   expect([...changed]).toEqual(['a', 'same', 'trial/x']);
-  expect(findChangedRows((await review()).rows, { rows: refreshed, changed })).toEqual(changed);
+  expect(findChangedRows((await review()).rows, refreshed)).toEqual(new Set());
 });
 
 test.each(['none', 'loseReply', 'loseRequest'] as const)('the selection is one multi (fault: %s)', async (fault) => {
@@ -238,7 +234,7 @@ test('random changes before and after the preview: only selected and untouched z
     };
     await disturb(10);
     const { rows, apply } = await review();
-    const selected = setRowsSelected(
+    const selected = setDifferencesSelected(
       rows,
       new Set(),
       rows.filter(() => choices.chance(70)),

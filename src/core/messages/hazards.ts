@@ -29,6 +29,7 @@ export const hazardMessages = defineMessages('hazard', {
     '{n} new {n|znode has|znodes have} more readers than a private znode that the source lacks: {paths}.',
   needsAuth: 'Writing {n} {n|znode|znodes} needs credentials: {paths}.',
   permissionUnknown: 'The permission to create {n} {n|znode|znodes} could not be checked: {paths}.',
+  changesMarked: 'A setting that is marked as expected to differ may change in {n} {n|znode|znodes}: {paths}.',
   erasesData:
     'The data of {n} {n|znode is erased, because its folder has|znodes is erased, because their folders have} no zknode.data: {paths}.',
   unmatchedExclusion: '{n} {n|exclusion matches|exclusions match} no znode: {paths}.',
@@ -110,6 +111,7 @@ export const hazardLabels = defineMessages('hazardLabel', {
   replacesPrivate: 'may replace a private znode',
   needsAuth: 'needs credentials',
   permissionUnknown: 'permission not checked',
+  changesMarked: 'affects a marked setting',
   erasesData: 'erases the data',
   unmatchedExclusion: 'matches no znode',
   leftoverItem: 'no longer in the list',

@@ -80,6 +80,7 @@ const RULES = {
   exposesValue: { effect: 'skips', ...ACCEPT_ACL, needsSelection: true },
   replacesPrivate: { effect: 'informs', needsSelection: true, ignoresQuiet: true },
   erasesData: { effect: 'informs', needsSelection: true },
+  changesMarked: { effect: 'informs', needsSelection: true },
   unmatchedExclusion: INFORMS,
   keptAsTyped: INFORMS,
   leftoverItem: INFORMS,

@@ -1,7 +1,9 @@
 /** Defines the settings that a comparison expects to differ: the window's marks, and `--ignore-field [ZNODE:]KEY`. */
 
+import { getRelativeParent } from './relative-path.ts';
+
 export interface IgnoredField {
-  /** The path relative to the compared subtrees, or null for every znode. */
+  /** The path relative to the compared subtrees, or null for every znode. It may contain `ANY_ZNODES`. */
   readonly znode: string | null;
   /** The key as a comparison lists it. `*` stands for one step, or at the end for all remaining steps. */
   readonly key: string;
@@ -9,6 +11,9 @@ export interface IgnoredField {
 
 /** This key covers every setting of a znode, and also a value that has no settings. */
 export const ANY_KEY = '*';
+
+/** As the last step of a znode's path, this stands for a whole subtree. Before it, it stands for any ancestors. */
+export const ANY_ZNODES = '**';
 
 /** Matches one step of a key such as `routes[id=a.b].uri`: a name, or a part in brackets. */
 export const KEY_STEP = /\[(?:"(?:[^"\\]|\\.)*"|[^[\]"])*\]|[^.[\]]+/g;
@@ -47,6 +52,35 @@ function matchesSteps(pattern: readonly string[], steps: readonly string[]): boo
   return fits && pattern.every((step, at) => isWildcard(step) || step === steps[at]);
 }
 
+/** Says whether a mark covers a setting or its parent, is inside the setting's map or list, or is elsewhere. */
+export function relateKeys(markedKey: string, key: string): 'covers' | 'inside' | 'apart' {
+  const pattern = splitKey(markedKey);
+  const steps = key === '$' ? [] : splitKey(key);
+  const sharesStart = pattern.slice(0, steps.length).every((step, at) => isWildcard(step) || step === steps[at]);
+  if (!sharesStart) return 'apart';
+  return markedKey === ANY_KEY || markedKey === key || pattern.length <= steps.length ? 'covers' : 'inside';
+}
+
+/** Returns the names by which a key's steps appear in a text: `routes`, `shop` and `uri` for `routes[id=shop].uri`. */
+export function listKeyNames(key: string): string[] {
+  return splitKey(key)
+    .filter((step) => !isWildcard(step) && !/^(?:\[\d+\]|\$)$/.test(step))
+    .map((step) => (step.startsWith('[') ? step.replace(/^\[(?:"|.*=)?|"?\]$/g, '') : step));
+}
+
+export const findLastName = (key: string): string => listKeyNames(key).at(-1) ?? '';
+
+/** Returns the paths with `ANY_ZNODES` that match a znode. */
+function listZnodePatterns(znode: string): string[] {
+  const name = znode.slice(znode.lastIndexOf('/') + 1);
+  const patterns: string[] = [];
+  for (let scope: string | null = znode; scope !== null; scope = getRelativeParent(scope)) {
+    const subtree = scope === '' ? ANY_ZNODES : `${scope}/${ANY_ZNODES}`;
+    patterns.push(subtree, ...(scope === znode ? [] : [`${subtree}/${name}`]));
+  }
+  return patterns;
+}
+
 /** A differing setting. A side is null if it lacks the key. */
 interface ComparedSetting {
   readonly key: string;
@@ -56,10 +90,12 @@ interface ComparedSetting {
 
 export class IgnoredFieldMatcher {
   readonly isEmpty: boolean;
+  readonly #hasPatterns: boolean;
   readonly #byZnode = new Map<string | null, { readonly field: IgnoredField; readonly steps: readonly string[] }[]>();
 
   constructor(fields: readonly IgnoredField[]) {
     this.isEmpty = fields.length === 0;
+    this.#hasPatterns = fields.some(({ znode }) => znode?.includes(ANY_ZNODES));
     for (const field of fields) {
       const others = this.#byZnode.get(field.znode) ?? [];
       others.push({ field, steps: splitKey(field.key) });
@@ -68,12 +104,22 @@ export class IgnoredFieldMatcher {
   }
 
   appliesTo(znode: string): boolean {
-    return this.#byZnode.has(null) || this.#byZnode.has(znode);
+    return this.#listCandidates(znode).length > 0;
+  }
+
+  /** Returns the fields of a znode, whatever their keys. */
+  listAll(znode: string): IgnoredField[] {
+    return this.#listCandidates(znode).map(({ field }) => field);
+  }
+
+  #listCandidates(znode: string) {
+    const paths = [null, znode, ...(this.#hasPatterns ? listZnodePatterns(znode) : [])];
+    return paths.flatMap((path) => this.#byZnode.get(path) ?? []);
   }
 
   /** Returns the fields that cover a key. `ANY_KEY` asks for those that cover the whole value. */
   list(znode: string, key: string): IgnoredField[] {
-    const candidates = [...(this.#byZnode.get(null) ?? []), ...(this.#byZnode.get(znode) ?? [])];
+    const candidates = this.#listCandidates(znode);
     if (candidates.length === 0) return [];
 
     const steps = splitKey(key);

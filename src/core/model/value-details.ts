@@ -40,12 +40,24 @@ export const WHOLE_VALUE_REASONS = [
 ] as const;
 export type WholeValueReason = (typeof WHOLE_VALUE_REASONS)[number];
 
+/** A setting that is marked as expected to differ, and that a write changes. */
+export interface MarkedChange {
+  /** It is `ANY_KEY` if the whole value is marked. */
+  readonly key: string;
+  /** The listed setting that is or contains the marked one. It is absent if the value cannot be listed. */
+  readonly settingId?: string | undefined;
+  /** Set if the value only may contain the marked setting. */
+  readonly isUncertain?: true | undefined;
+}
+
 export interface ValueDetails {
   /** Absent if the values cannot be compared by setting. */
   readonly settings?: ListedSetting[] | undefined;
   /** Whether the layout, the comments, the order of keys or the encoding differ. */
   readonly formattingDiffers?: true | undefined;
   readonly wholeValueReason?: WholeValueReason | undefined;
+  /** Only a review has it, and it is never empty. */
+  readonly marked?: MarkedChange[] | undefined;
   /** The differing lines of other values. */
   readonly lines?: ListedLine[] | undefined;
   /** Whether the masks in `lines` hide a difference. */

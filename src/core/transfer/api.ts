@@ -86,6 +86,9 @@ export interface MatchDeletionSpec extends MatchDeletionOptions {
   readonly at: LiveSubtreeRef;
 }
 
+/** The state of a znode on each side. It is empty if the side lacks the znode or its stat. */
+export type ZnodeVersions = Readonly<Record<'a' | 'b', string>>;
+
 /** What a dry run for a review reports about a znode. */
 export interface PreviewedWrite {
   /** Identifies the write and the target's state. It is null if there is nothing to write. */
@@ -100,6 +103,9 @@ export interface PreviewedWrite {
   readonly isModeUnknown?: boolean | undefined;
   /** Set if a new znode gets an inherited or substitute ACL instead of that of the source. */
   readonly hasDefaultAcl?: boolean | undefined;
+  /** What differs inside the value. Here and in `versions`, `a` is the source and `b` the target. */
+  readonly values?: ValueDetails | undefined;
+  readonly versions?: ZnodeVersions | undefined;
 }
 
 /** The writes that the user selected in a review. */
@@ -141,6 +147,12 @@ export type JobSpec =
       readonly copySettings?: SettingsCopier | undefined;
       /** Further checks of each new value, which need something that the engine lacks, such as the user's files. */
       readonly valueGuards?: readonly ValueGuard[] | undefined;
+      /** Copies only parts of these znodes, without limiting the job to them as `only` does. */
+      readonly parts?: readonly SelectedTransferZnode[] | undefined;
+      /** Describes the values of a review, and finds the marked settings in them. */
+      readonly compareValues?: ValueComparer | undefined;
+      /** Whether a review reports the versions of each znode, and not only of those with settings. */
+      readonly listsVersions?: true | undefined;
       /** Copies only these subtrees, each to its own target. It replaces `only`. */
       readonly mappings?: readonly SubtreeMapping[] | undefined;
       /** `list` prepares a review in a dry run. A selection limits the job to the reviewed writes. */
@@ -158,6 +170,7 @@ export type JobSpec =
       readonly from: LiveSubtreeRef;
       readonly to: LiveSubtreeRef;
       readonly review?: 'list' | ReviewSelection | undefined;
+      readonly compareValues?: ValueComparer | undefined;
       readonly archive?: ExportOutput | undefined;
     })
   | {
@@ -189,6 +202,8 @@ export type JobSpec =
       readonly counters?: boolean | undefined;
       /** Describes different values. Without it, the job compares only their bytes. */
       readonly compareValues?: ValueComparer | undefined;
+      /** Whether each difference has its `versions`. */
+      readonly listsVersions?: true | undefined;
     };
 
 export interface JobOptions extends ExclusionOptions {
@@ -251,6 +266,7 @@ export interface JobNodeResult extends ValueDetails {
   readonly review?: PreviewedWrite | undefined;
   /** Set by a comparison of values if equal data would not prove the znodes identical, as with a hidden ACL. */
   readonly hasUncomparedPart?: true | undefined;
+  readonly versions?: ZnodeVersions | undefined;
 }
 
 export type JobCounts = Readonly<Record<TransferZnodeAction, number>>;

@@ -50,7 +50,7 @@ async function expectMove(driver: WindowDriver, from: string, to: string): Promi
 /** Uses the keyboard, because the buttons move while the preview loads. */
 async function closePreview(driver: WindowDriver, verb: string, button: string): Promise<void> {
   const findButton = (text: string) =>
-    driver.page.locator(':is([role=dialog] footer, .review header) button:enabled', { hasText: text });
+    driver.page.locator(':is([role=dialog] footer, .review-footer) button:enabled', { hasText: text });
   await findButton(verb).waitFor();
   await findButton(button).press('Enter');
   await driver.page.locator('.review').waitFor({ state: 'detached' });

@@ -65,6 +65,10 @@ export const getReview = (page: Page): Locator =>
 export const toggleReviewRow = (page: Page, path: string): Promise<void> =>
   getDifferenceRow(page, path).locator('.check').click();
 
+/** Chooses the side of a comparison that its checked rows are copied to. */
+export const chooseCopyTarget = (page: Page, name: string): Promise<void> =>
+  page.getByRole('radio', { name: `Copy to ${name}`, exact: true }).click();
+
 export async function toggleReviewOption(page: Page, name: string): Promise<void> {
   await getReview(page).getByRole('button', { name: 'Options', exact: true }).click();
   await page.getByRole('menuitemcheckbox', { name }).click();

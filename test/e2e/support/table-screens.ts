@@ -159,7 +159,7 @@ export const TABLE_SCREENS = {
       step.fill('Path', COMPARED_PATH),
       clickButton('Compare'),
       waitForVisibleText(/^\d+ differences$/),
-      ({ page }) => page.getByRole('group', { name: text.value.diff.label }).first().waitFor({ state: 'attached' }),
+      ({ page }) => page.locator('.compare-view .monaco-diff-editor').waitFor({ state: 'attached' }),
     ],
     narrowSizes: [[720, 600]],
   },

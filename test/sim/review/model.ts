@@ -6,12 +6,12 @@
 import { createHash } from 'node:crypto';
 import { expect } from 'vitest';
 import type { ReviewableJobSpec, TransferJob, TransferSourceOrTarget } from '#app/jobs/contract/jobs.ts';
+import { setDifferencesSelected } from '#app/compare/view/difference-selection.ts';
 import {
   isSelectable,
   planReviewedJob,
   predictZnode,
   preselectRows,
-  setRowsSelected,
   type ReviewRow,
 } from '#app/compare/view/review/review-selection.ts';
 import type { CommandName, CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
@@ -249,7 +249,7 @@ class Scenario {
     this.#checkClaims(work, preview, rows, source, previewed);
     for (const { warnings = [], reason } of rows) for (const each of [...warnings, reason]) this.seen.add(`${each}`);
     const picked = rows.filter(() => choices.chance(80));
-    const selected = choices.chance(30) ? preselectRows(rows) : setRowsSelected(rows, new Set(), picked, true);
+    const selected = choices.chance(30) ? preselectRows(rows) : setDifferencesSelected(rows, new Set(), picked, true);
     const shown = new Map<string, Znode | undefined>();
     for (const row of rows.filter((each) => isSelectable(each) && selected.has(each.path))) {
       const { a, b } = await world.call('jobs.difference', { jobId: preview.jobId, path: row.path });

@@ -4,7 +4,7 @@
  */
 
 import type { TransferJobSpec } from '#app/jobs/contract/jobs.ts';
-import { setRowsSelected } from '#app/compare/view/review/review-selection.ts';
+import { setDifferencesSelected } from '#app/compare/view/difference-selection.ts';
 import { isInSubtree, joinPath, getParentPath, getZnodeName } from '#core/model/znode-path.ts';
 import { toUtf8Bytes } from '../../unit/app/shared/service/service-harness.ts';
 import { ALICE_DIGEST_ID, parseAclList, type RandomScenarioGenerator } from './choices.ts';
@@ -205,7 +205,7 @@ const createReviewedRestore =
         acl,
       });
       const { job } = await apply(
-        setRowsSelected(
+        setDifferencesSelected(
           rows,
           new Set(),
           rows.filter(() => choices.chance(70)),

@@ -21,6 +21,7 @@ export type SubtreePair = v.InferOutput<typeof SubtreePair>;
 export const ExpectedKeys = v.array(v.object({ znode: v.nullable(v.string()), key: v.string() }));
 
 export const expectedDifferenceCommands = {
+  /** Includes the marks of pairs above and below this one. All paths are relative to `pair`. */
   'compare.listExpected': defineCommand('read', v.object({ pair: SubtreePair }), ExpectedKeys),
   /** Returns all keys of the pair after the change. */
   'compare.changeExpected': defineCommand(

@@ -1,42 +1,53 @@
 <script setup lang="ts">
-/** The result of a comparison: filters, the table of differences, the copy buttons and the diff. */
-import { CircleCheck, CircleHelp, Copy } from '@lucide/vue';
+/** The result of a comparison: its filters and differences, and the footer that copies the checked ones. */
+import { CircleCheck, CircleHelp, PanelLeft, PanelRight } from '@lucide/vue';
 import { useElementSize } from '@vueuse/core';
-import { computed, ref, useTemplateRef, watch } from 'vue';
+import { computed, useTemplateRef } from 'vue';
 import { countUncompared } from '#core/model/job-warnings.ts';
-import { ONLY_ON_SIDE_ACTIONS, type ZnodeSelectedForWrite } from './difference-selection.ts';
+import { getOtherSide, ONLY_ON_SIDE_ACTIONS } from './difference-selection.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
-import { useReviewsStore } from '../../jobs/view/stores/reviews.ts';
-import { buildJobToResolveDifferences } from './stores/difference-job.ts';
+import JobItemDiff from '../../jobs/view/JobItemDiff.vue';
 import type { TransferJob, TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
-import Button from '../../shared/view/components/base/Button.vue';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
+import IconButton from '../../shared/view/components/base/IconButton.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
 import SegmentedSwitch from '../../shared/view/components/base/SegmentedSwitch.vue';
 import Select from '../../shared/view/components/base/Select.vue';
 import FilterField from '../../shared/view/components/patterns/FilterField.vue';
-import { resolveSidePath, type CompareJobSpec, type ComparisonSide } from './compare-sides.ts';
-import DifferencePane from './DifferencePane.vue';
-import DifferenceTable from './DifferenceTable.vue';
+import { useAppStore } from '../../shared/view/stores/app.ts';
+import type { CompareRow } from './compare-rows.ts';
+import {
+  choosePathForMasks,
+  listValueOrigins,
+  resolveSidePath,
+  type CompareJobSpec,
+  type ComparisonSide,
+} from './compare-sides.ts';
+import { describeRow, isMutedRow, toRevealedSetting, type NoteColumn } from './difference-text.ts';
+import DifferenceView from './DifferenceView.vue';
 import ExpectedMenu from './ExpectedMenu.vue';
-import ListWithDiff from '#app/shared/view/components/patterns/ListWithDiff.vue';
-import { getVirtualTablePx } from '#app/shared/view/components/patterns/table-rows.ts';
-import { planRowCopy } from './row-selection.ts';
-import { DIFFERENCE_FILTERS, type DifferenceFilter, type useDifferences } from './use-differences.ts';
+import { describeRowEffect, getReviewKind } from './review/review-text.ts';
+import ReviewFooter from './review/ReviewFooter.vue';
+import { useCompareCopy } from './use-compare-copy.ts';
+import {
+  DIFFERENCE_FILTERS,
+  MAX_LOADED_DIFFERENCES,
+  type DifferenceFilter,
+  type useDifferences,
+} from './use-differences.ts';
 
-const SELECTION_BAR_PX = 45;
 /** In a narrower view, the controls would wrap and take the height of the rows, so they are more compact. */
 const MIN_WIDE_PX = 680;
 const MIN_ROWS_FOR_PATH_FILTER = 8;
 /** Reading one znode from a file scans the whole file, so the table shows no values for larger files. */
 const MAX_FILE_NODES_FOR_VALUES = 2_000;
 
-const { job, spec, sides, differences, isEdited } = defineProps<{
+const { job, spec, sides, differences, isEdited, refresh } = defineProps<{
   job: TransferJob;
   spec: CompareJobSpec;
   /** The sides in display order. */
@@ -44,19 +55,25 @@ const { job, spec, sides, differences, isEdited } = defineProps<{
   differences: ReturnType<typeof useDifferences>;
   /** Whether the fields above no longer describe this result, so that a copy could surprise the user. */
   isEdited: boolean;
+  refresh: () => Promise<void>;
 }>();
 const { t, count } = useText();
 const { number } = useFormat();
+const app = useAppStore();
 const connections = useConnectionsStore();
-const reviews = useReviewsStore();
 const workbench = useWorkbenchStore();
-const { loaded, failure, filter, pathFilter, showsExpected, counts, rows, checkedIds, checkedRows } = differences;
-const active = ref<number>(0);
-watch(rows, () => (active.value = Math.max(0, Math.min(active.value, rows.value.length - 1))));
+const { loaded, failure, filter, isCut, counts, list, target } = differences;
+const { rows, pathFilter, showsExpected } = list;
+const { planning, applying, answer } = useCompareCopy({
+  differences,
+  spec: () => spec,
+  isCurrent: () => !isEdited && loaded.value?.jobId === job.jobId,
+  refresh: () => refresh(),
+});
+const checkedRows = computed(() => [...list.selected.value.values()].flat());
 
 const { width } = useElementSize(useTemplateRef<HTMLElement>('filterBar'));
 const isNarrow = computed(() => width.value > 0 && width.value < MIN_WIDE_PX);
-const showsSelectionBar = computed(() => !isNarrow.value || checkedRows.value.length > 0);
 
 /** The job whose rows are shown. During a refresh, that is still the previous one. */
 const listedJob = computed<TransferJob>((previous) =>
@@ -73,7 +90,10 @@ const listed = computed(() => ({
 const getCount = (value: DifferenceFilter): number =>
   DIFFERENCE_FILTERS[value].reduce((sum, action) => sum + listed.value[action], 0);
 const filters = computed(() => {
-  const option = (value: DifferenceFilter, label: string) => ({ value, label: `${label} ${number(getCount(value))}` });
+  const option = (value: DifferenceFilter, label: string) => ({
+    value,
+    label: t('compare.withCount', { label, n: number(getCount(value)) }),
+  });
   return [
     option('all', t('activity.categories.all')),
     option('change', t('compare.different')),
@@ -81,7 +101,6 @@ const filters = computed(() => {
     ...(getCount('skipped') > 0 || filter.value === 'skipped' ? [option('skipped', t('compare.skipped'))] : []),
   ];
 });
-const activeRow = computed(() => rows.value[active.value]);
 const hasNoDifference = computed(
   () =>
     job.state === 'done' &&
@@ -96,10 +115,9 @@ const allClearTitle = computed(() => {
     job.counters?.possiblyUsed || job.counters?.unknown ? 'compare.identicalExceptCounters' : 'compare.identical',
   );
 });
-const isCut = computed(() => {
-  const extraRows = filter.value === 'all' || filter.value === 'change' ? counts.value.extra : 0;
-  return loaded.value?.jobId === job.jobId && loaded.value.items.length < getCount(filter.value) - extraRows;
-});
+const cutText = computed(() =>
+  isCut.value ? t('compare.truncated', { n: number(MAX_LOADED_DIFFERENCES) }) : undefined,
+);
 const readsValues = computed(
   () => job.nodes <= MAX_FILE_NODES_FOR_VALUES || sides.every(({ source }) => source.kind === 'live'),
 );
@@ -107,31 +125,69 @@ const readsValues = computed(
 const isOpen = ({ source }: ComparisonSide): boolean =>
   source.kind === 'file' || connections.byId.has(source.connectionId);
 
-/** A read-only target is not an obstacle here, because the preview offers to unlock it. */
-function getCopyObstacle({ source }: ComparisonSide): string | undefined {
-  if (source.kind === 'file') return t('compare.fileIsReadOnly');
-  return sides.every(isOpen) ? undefined : t('compare.connectionClosed');
-}
-
-/** A znode with rows below it is otherwise copied by its parts. */
-const wholeCopyTargets = computed(() => {
-  const hasParts = activeRow.value?.kind !== 'znode' || activeRow.value.parts.length > 0;
-  return sides.filter((side) => hasParts && !isEdited && getCopyObstacle(side) === undefined);
+/** A read-only connection is a target too, because the button offers to allow writes. A file is none. */
+const directions = computed(() =>
+  sides
+    .filter(({ source }) => source.kind === 'live' && sides.every(isOpen))
+    .map(({ key, name }) => ({ value: key as string, label: t('compare.copyTo', { name }) })),
+);
+const targetSide = computed(() => sides.find(({ key }) => key === target.value));
+const direction = computed({
+  get: () => target.value ?? '',
+  set: (key) => applying.busy.value || differences.chooseTarget(key === 'a' ? 'a' : 'b'),
+});
+const hint = computed(() => {
+  if (!sides.every(isOpen)) return t('compare.connectionClosed');
+  if (directions.value.length === 0) return t('compare.fileIsReadOnly');
+  if (target.value === null) return t('compare.directionHint');
+  return t(checkedRows.value.length === 0 ? 'compare.selectHint' : 'compare.nothingToWrite');
 });
 
-function previewCopy({ key }: ComparisonSide, only?: ZnodeSelectedForWrite[]): void {
-  const selected = only ?? planRowCopy(loaded.value?.items ?? [], checkedRows.value, key);
-  const work = buildJobToResolveDifferences(spec, key, selected);
-  if (work !== null) reviews.open({ work });
+/** Once a row is planned, it says what the copy does to it. */
+function describe(row: CompareRow): { text: string; tone: string } {
+  const isPlanned = row.kind === 'znode' && list.selected.value.has(row.path);
+  const planned = planning.byPath.value.get(row.path);
+  if (target.value !== null && row.kind !== 'znode' && list.marked.value.has(row.id))
+    return describeRowEffect(row, { list, source: getOtherSide(target.value), planned: row.item, hasChanged: false });
+  if (target.value !== null && isPlanned && planned !== undefined)
+    return describeRowEffect(row, { list, source: getOtherSide(target.value), planned, hasChanged: false });
+  if (list.marked.value.has(row.id) && !isPlanned)
+    return { text: t('jobReview.effects.keepMarked'), tone: 'text-warning' };
+  return { text: describeRow(row, sides, app.settings.hideSecrets), tone: isMutedRow(row) ? 'muted' : '' };
+}
+const notes = computed((): NoteColumn[] => [
+  {
+    key: 'difference',
+    label: t('compare.difference'),
+    text: (row) => describe(row).text,
+    getClass: (row) => describe(row).tone,
+  },
+]);
+
+function getDiffProps(row: CompareRow) {
+  const compared = {
+    order: [sides[0].key, sides[1].key] as const,
+    origins: listValueOrigins(sides, row.path),
+    path: choosePathForMasks(sides, row.path),
+    showsCounters: row.item.differences.includes('counter'),
+  };
+  return {
+    path: row.path,
+    labelA: sides[0].name,
+    labelB: sides[1].name,
+    compared,
+    setting: toRevealedSetting(row, sides),
+  };
 }
 
+const listLiveSides = ({ action }: TransferZnodeResult) =>
+  sides.filter(({ key, source }) => source.kind === 'live' && action !== ONLY_ON_SIDE_ACTIONS[getOtherSide(key)]);
+
 /** Opens the znode in the other editor group, so that the comparison stays visible. */
-function openZnode({ path, action }: TransferZnodeResult, requested?: ComparisonSide): void {
-  const live = sides.filter(({ source }) => source.kind === 'live');
-  const side = requested ?? live.find(({ key }) => ONLY_ON_SIDE_ACTIONS[key] === action) ?? live[0];
+function openZnode(item: TransferZnodeResult, side = listLiveSides(item)[0]): void {
   if (side?.source.kind !== 'live' || !isOpen(side)) return;
   if (workbench.shownId === null) workbench.show(side.source.connectionId);
-  workbench.openBeside(side.source.connectionId, resolveSidePath(side, path));
+  workbench.openBeside(side.source.connectionId, resolveSidePath(side, item.path));
 }
 </script>
 
@@ -160,75 +216,65 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
     :title="t(counts.expected > 0 ? 'compare.expected.inconclusive' : 'compare.inconclusive')"
   />
   <EmptyState v-else-if="hasNoDifference" class="placeholder" :icon="CircleCheck" :title="allClearTitle" />
-  <EmptyState
-    v-else-if="rows.length === 0 && job.state === 'done'"
-    compact
-    class="placeholder"
-    :title="t('common.noMatch')"
-    :text="isCut ? t('compare.truncated', { n: number(loaded.items.length) }) : undefined"
-  />
-  <template v-else-if="activeRow">
-    <p v-if="isCut" class="muted note">
-      {{ t('compare.truncated', { n: number(loaded.items.length) }) }}
-    </p>
-    <ListWithDiff
-      class="fills differences"
-      :class="{ 'has-bar': showsSelectionBar }"
-      :list-px="getVirtualTablePx(rows.length) + (showsSelectionBar ? SELECTION_BAR_PX : 0)"
-      :diff-share="showsSelectionBar ? 40 : 48"
+  <template v-else>
+    <p v-if="cutText" class="muted note">{{ cutText }}</p>
+    <DifferenceView
+      class="fills"
+      table-id="compare"
+      :list="list"
+      :sides="sides"
+      :notes="notes"
+      :values-job-id="readsValues ? loaded.jobId : undefined"
+      :is-locked="applying.busy.value"
+      @open="openZnode($event.item)"
     >
-      <template #list>
-        <div class="list-pane">
-          <DifferenceTable
-            v-model:active="active"
-            :job-id="loaded.jobId"
-            :rows="rows"
-            :sides="sides"
-            :checked="checkedIds"
-            :reads-values="readsValues"
-            @check="differences.setChecked"
-            @open="openZnode($event.item)"
+      <template #diff="{ row }">
+        <JobItemDiff :job-id="loaded.jobId" v-bind="getDiffProps(row)">
+          <IconButton
+            v-for="side in listLiveSides(row.item)"
+            :key="side.key"
+            size="small"
+            :icon="side.key === sides[0].key ? PanelLeft : PanelRight"
+            :label="t('compare.openBeside', { name: side.name })"
+            @click="openZnode(row.item, side)"
           />
-          <div v-if="showsSelectionBar" class="selection hstack wrap">
-            <template v-if="checkedRows.length > 0">
-              <strong role="status">{{ count('compare.selected', checkedRows.length) }}</strong>
-              <button type="button" class="link" @click="checkedIds = new Set()">
-                {{ t('compare.clearSelection') }}
-              </button>
-            </template>
-            <span v-else class="muted">{{ t('compare.selectHint') }}</span>
-            <div class="hstack wrap push-end">
-              <ExpectedMenu :rows="checkedRows" :expected="differences.expected" @changed="checkedIds = new Set()" />
-              <Button
-                v-for="side in sides"
-                :key="side.key"
-                :icon="Copy"
-                :disabled="isEdited || checkedRows.length === 0 || getCopyObstacle(side) !== undefined"
-                :title="getCopyObstacle(side)"
-                @click="previewCopy(side)"
-                >{{ t('compare.copyTo', { name: side.name }) }}</Button
-              >
-            </div>
-          </div>
-        </div>
+        </JobItemDiff>
       </template>
-      <template #diff>
-        <DifferencePane
-          :job-id="loaded.jobId"
-          :item="activeRow.item"
-          :sides="sides"
-          :copy-targets="wholeCopyTargets"
-          @open="openZnode(activeRow.item, $event)"
-          @copy="previewCopy($event, [{ path: activeRow.path, below: false }])"
-        />
+      <template #empty>
+        <EmptyState v-if="job.state === 'done'" compact :title="t('common.noMatch')" />
       </template>
-    </ListWithDiff>
+      <template #footer>
+        <ReviewFooter
+          :kind="planning.plan.value ? getReviewKind(planning.plan.value.work) : 'copy'"
+          :preview="planning.plan.value"
+          :root="resolveSidePath(targetSide ?? sides[0], '')"
+          :list="list"
+          :planning="planning"
+          :applying="applying"
+          @change="answer"
+          @refresh="refresh"
+        >
+          <template #start>
+            <SegmentedSwitch
+              v-if="directions.length > 0"
+              v-model="direction"
+              :label="t('compare.direction')"
+              :options="directions"
+            />
+          </template>
+          <template #hint>{{ hint }}</template>
+          <template #buttons>
+            <ExpectedMenu :rows="checkedRows" :expected="differences.expected" @changed="list.clear" />
+          </template>
+        </ReviewFooter>
+      </template>
+    </DifferenceView>
   </template>
 </template>
 
 <style scoped>
 .filters {
-  margin-bottom: var(--s-2);
+  margin-bottom: 6px;
 }
 
 .filters > .kinds {
@@ -239,41 +285,11 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
   width: 180px;
 }
 
-.list-pane {
-  display: grid;
-  grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
-  height: 100%;
-}
-
 .filters ~ .placeholder {
   height: 200px;
 }
 
-.selection {
-  padding: 6px var(--s-6);
-  border-top: 1px solid var(--line);
-  background: var(--bg-sunken);
-}
-
-strong {
-  font-weight: var(--weight-strong);
-}
-
-.muted {
-  color: var(--text-muted);
-  font-weight: normal;
-}
-
 .note {
-  margin: var(--s-2) 0;
-}
-
-.differences {
-  min-height: 240px;
-  margin-inline: calc(-1 * var(--s-6));
-}
-
-.differences.has-bar {
-  min-height: 340px;
+  margin-bottom: var(--s-2);
 }
 </style>

@@ -10,5 +10,5 @@ const connections = useConnectionsStore();
 
 <template>
   <ConnectionBadge v-if="side.badgeId && connections.byId.has(side.badgeId)" :connection-id="side.badgeId" />
-  <span v-else class="mono truncate" :title="side.name">{{ side.name }}</span>
+  <span v-else class="truncate" :class="{ mono: !side.isLabel }" :title="side.name">{{ side.name }}</span>
 </template>

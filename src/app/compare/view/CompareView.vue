@@ -1,6 +1,6 @@
 <script setup lang="ts">
-/** The Compare tab. It compares two subtrees, and copies selected differences in either direction after a preview. */
-import { ArrowLeftRight, Download, GitCompare, RefreshCw } from '@lucide/vue';
+/** The Compare tab. It compares two subtrees, and copies checked differences in either direction. */
+import { ArrowLeftRight, GitCompare, RefreshCw, SlidersHorizontal } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { countUncompared } from '#core/model/job-warnings.ts';
 import type { ComparisonSideKey } from './difference-selection.ts';
@@ -10,11 +10,12 @@ import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { getJobStatus } from '../../jobs/view/activity-text.ts';
 import ActivityStatusIcon from '../../jobs/view/ActivityStatusIcon.vue';
 import Button from '../../shared/view/components/base/Button.vue';
-import Checkbox from '../../shared/view/components/base/Checkbox.vue';
-import CopyAsCommandButton from '../../shared/view/components/base/CopyAsCommandButton.vue';
+import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
+import { joinMenuGroups } from '../../shared/view/components/base/menu-item.ts';
+import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import JobConsistencyNotes from '../../jobs/view/JobConsistencyNotes.vue';
 import JobCounterNotes from '../../jobs/view/JobCounterNotes.vue';
@@ -43,6 +44,7 @@ const { t, count } = useText();
 const jobs = useJobsStore();
 const connections = useConnectionsStore();
 const toasts = useToastsStore();
+const copyText = useCopyToClipboard();
 const { job, spec, sides, draft, resultKey, isRunning, isEdited, isOutdated, canRun, failure, run } = useComparison(
   connectionId,
   subject,
@@ -99,14 +101,15 @@ function control(action: JobControlAction): void {
 /** Saves the listed differences as JSON. The file contains paths and masked keys, but no values. */
 function exportDifferences(): void {
   const compared = orderedSides.value ?? [];
-  const znodes = differences.rows.value.filter(({ kind }) => kind === 'znode');
+  const znodes = differences.list.rows.value.filter(({ kind }) => kind === 'znode');
   const report = {
     sides: compared.map((side) => ({ name: side.name, path: maskZnodeNames(resolveSidePath(side, '')) })),
     complete:
       job.value?.state === 'done' &&
       differences.filter.value === 'all' &&
-      differences.pathFilter.value.trim() === '' &&
-      znodes.length === differences.loaded.value?.total,
+      differences.list.pathFilter.value.trim() === '' &&
+      !differences.isCut.value &&
+      znodes.length === differences.list.znodes.value.filter(({ item }) => item.action !== 'same').length,
     uncompared: uncompared.value,
     differences: znodes.map(({ item, parts }) => ({
       path: maskZnodeNames(item.path),
@@ -115,6 +118,23 @@ function exportDifferences(): void {
     })),
   };
   saveLocalFileOrShowError('zooscope-comparison.json', new TextEncoder().encode(JSON.stringify(report, null, 2)));
+}
+
+function listOptions() {
+  const toggles = (['acl', 'ephemerals', 'counters'] as const).map((id) => {
+    const checked = draft.value[id] === true;
+    return { id, label: t(`compare.options.${id}`), checked, run: () => edit({ [id]: !checked }) };
+  });
+  const copyCommand = () => void copyText(command.value ?? '', t('common.copied'));
+  const hasRows = job.value !== undefined && !isRunning.value && differences.list.rows.value.length > 0;
+
+  return joinMenuGroups([
+    toggles,
+    [
+      { id: 'command', label: t('common.copyAsCommand'), disabled: !command.value, run: copyCommand },
+      { id: 'export', label: t('compare.export'), disabled: !hasRows, run: exportDifferences },
+    ],
+  ]);
 }
 </script>
 
@@ -127,23 +147,37 @@ function exportDifferences(): void {
     :refresh="run"
   >
     <template #tools>
+      <div class="sides">
+        <CompareSideField
+          :key="left"
+          position="left"
+          :model-value="draft[left]"
+          :other="draft[right]"
+          @update:model-value="edit({ [left]: $event })"
+          @submit="run"
+        />
+        <IconButton :icon="ArrowLeftRight" :label="t('compare.swap')" @click="isSwapped = !isSwapped" />
+        <CompareSideField
+          :key="right"
+          position="right"
+          :model-value="draft[right]"
+          :other="draft[left]"
+          @update:model-value="edit({ [right]: $event })"
+          @submit="run"
+        />
+      </div>
+      <DropdownMenu :items="listOptions" align="end">
+        <IconButton :icon="SlidersHorizontal" :label="t('jobReview.options.label')" />
+      </DropdownMenu>
       <template v-if="isRunning">
         <Button v-if="job?.state === 'paused'" @click="control('resume')">{{ t('jobs.job.resume') }}</Button>
         <Button v-else @click="control('pause')">{{ t('jobs.job.pause') }}</Button>
         <Button @click="control('cancel')">{{ t('jobs.job.cancel') }}</Button>
       </template>
-      <template v-else>
-        <Button :icon="Download" :disabled="!job || differences.rows.value.length === 0" @click="exportDifferences">{{
-          t('jobs.kinds.export')
-        }}</Button>
-        <Button
-          :variant="isEdited ? 'primary' : 'secondary'"
-          :icon="isEdited ? GitCompare : RefreshCw"
-          :disabled="!canRun"
-          @click="run"
-          >{{ t(isEdited ? 'jobs.form.start.compare' : 'compare.refresh') }}</Button
-        >
-      </template>
+      <Button v-else-if="isEdited" variant="primary" :icon="GitCompare" :disabled="!canRun" @click="run">{{
+        t('jobs.form.start.compare')
+      }}</Button>
+      <IconButton v-else :icon="RefreshCw" :label="t('compare.refresh')" :disabled="!canRun" @click="run" />
     </template>
     <template #status>
       <strong class="summary">
@@ -161,41 +195,7 @@ function exportDifferences(): void {
       <span v-if="isEdited" class="text-warning">{{ t('compare.edited') }}</span>
       <span v-else-if="isOutdated" class="text-warning">{{ t('compare.outdated') }}</span>
       <span v-else-if="job.state !== 'done'" class="text-warning">{{ t('compare.partial') }}</span>
-      <JobConsistencyNotes v-else-if="job.changed === 0" brief :job="job" />
     </template>
-    <div class="sides">
-      <CompareSideField
-        :key="left"
-        position="left"
-        :model-value="draft[left]"
-        :other="draft[right]"
-        @update:model-value="edit({ [left]: $event })"
-        @submit="run"
-      />
-      <IconButton :icon="ArrowLeftRight" :label="t('compare.swap')" @click="isSwapped = !isSwapped" />
-      <CompareSideField
-        :key="right"
-        position="right"
-        :model-value="draft[right]"
-        :other="draft[left]"
-        @update:model-value="edit({ [right]: $event })"
-        @submit="run"
-      />
-    </div>
-    <div class="options">
-      <Checkbox :model-value="draft.acl" :label="t('compare.acls')" @update:model-value="edit({ acl: $event })" />
-      <Checkbox
-        :model-value="draft.ephemerals"
-        :label="t('compare.ephemerals')"
-        @update:model-value="edit({ ephemerals: $event })"
-      />
-      <Checkbox
-        :model-value="draft.counters === true"
-        :label="t('compare.counters')"
-        @update:model-value="edit({ counters: $event })"
-      />
-      <CopyAsCommandButton v-if="command" :command="command" />
-    </div>
     <ErrorNote v-if="job?.failure" class="block" :failure="job.failure" />
     <JobConsistencyNotes v-if="job && !isRunning && job.changed > 0" class="block" :job="job" />
     <JobWarnings v-if="job && !isRunning" class="block" :warnings="job.warnings" />
@@ -211,6 +211,7 @@ function exportDifferences(): void {
       :sides="orderedSides"
       :differences="differences"
       :is-edited="isEdited"
+      :refresh="run"
     />
     <EmptyState v-else-if="!job" class="empty" :icon="GitCompare" :title="t('compare.start')" />
   </ViewPage>
@@ -232,6 +233,11 @@ function exportDifferences(): void {
   max-width: none;
 }
 
+.compare-view > :deep(.page > header) {
+  max-width: none;
+  margin: -6px 0 2px;
+}
+
 .summary {
   display: flex;
   align-items: center;
@@ -245,10 +251,10 @@ function exportDifferences(): void {
 
 .sides {
   display: grid;
+  flex: 1 1 400px;
   grid-template-columns: minmax(0, 1fr) auto minmax(0, 1fr);
   align-items: center;
   gap: var(--s-1);
-  margin-top: calc(-1 * var(--s-2));
 }
 
 @container page (max-width: 360px) {
@@ -257,20 +263,11 @@ function exportDifferences(): void {
   }
 }
 
-.options {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 0 var(--s-4);
-  min-height: var(--control-small);
-  margin: var(--s-1) 0;
-}
-
 .block {
   margin-bottom: var(--s-3);
 }
 
-.sides ~ .empty {
+.compare-view > :deep(.page > .empty) {
   height: 240px;
 }
 </style>

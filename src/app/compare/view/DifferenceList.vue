@@ -1,7 +1,7 @@
 <script setup lang="ts" generic="Row extends { readonly path: string }">
 /**
- * A list of differences with a checkbox and a path in each row. The parent declares the other columns. Space checks a
- * row, and Shift with a click, Space or an arrow key extends the range.
+ * A list of differences with a checkbox and a path in each row. The parent declares the other columns. Only a checkbox or
+ * Space checks a row, and Shift with a click, Space or an arrow key extends the range.
  */
 import { computed } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
@@ -27,7 +27,6 @@ const {
   isInSelectAll = undefined,
   partNameOf = undefined,
   root,
-  checksOnRowClick,
 } = defineProps<{
   tableId: string;
   rows: readonly Row[];
@@ -39,12 +38,11 @@ const {
   partNameOf?: ((row: Row) => string | undefined) | undefined;
   /** The path to show in the row of the subtree's root. */
   root: string;
-  /** Whether a click anywhere in a row checks it, and not only a click on its checkbox. */
-  checksOnRowClick?: boolean | undefined;
 }>();
 const active = defineModel<number>('active', { required: true });
 const emit = defineEmits<{
-  check: [rows: readonly Row[], isChecked: boolean];
+  /** `isOwn` says that the user has operated the checkbox of this one row. */
+  check: [change: { rows: readonly Row[]; isChecked: boolean; isOwn: boolean }];
   open: [row: Row];
   shown: [first: number, last: number];
 }>();
@@ -65,6 +63,8 @@ const allColumns = computed((): VirtualTableColumn<Row>[] => [
   ...columns,
 ]);
 let anchor = 0;
+/** Two quick clicks on a checkbox open nothing. */
+let isOnCheckbox = false;
 /** The list moves its cursor before it reports the key that did so. */
 let move: CursorMove | null = null;
 /** The row at which the current run of Shift and arrow keys began. */
@@ -76,13 +76,18 @@ const getShownPath = ({ path }: Row): string => path || root;
 
 const getCheckState = (row?: Row) => (row === undefined ? checkState.value : checkStateOf(row));
 
+function checkSeveral(changed: readonly Row[], isChecked: boolean): void {
+  emit('check', { rows: changed, isChecked, isOwn: false });
+}
+
 function checkAll(isChecked: boolean): void {
-  emit('check', isChecked && isInSelectAll ? rows.filter(isInSelectAll) : rows, isChecked);
+  checkSeveral(isChecked && isInSelectAll ? rows.filter(isInSelectAll) : rows, isChecked);
 }
 
 function toggle(at: number, extendsRange: boolean): void {
-  const from = extendsRange ? anchor : at;
-  emit('check', listRange(from, at), extendsRange || checkStateOf(rowAt(at)) !== 'all');
+  const state = checkStateOf(rowAt(at));
+  if (extendsRange) checkSeveral(listRange(anchor, at), true);
+  else if (state !== undefined) emit('check', { rows: [rowAt(at)], isChecked: state !== 'all', isOwn: true });
   anchor = at;
 }
 
@@ -98,14 +103,19 @@ function extendRange({ from, to }: CursorMove): void {
   const kept = new Set(range);
   const left = listRange(start, from).filter((row) => !kept.has(row));
 
-  if (left.length > 0) emit('check', left, false);
-  emit('check', range, true);
+  if (left.length > 0) checkSeveral(left, false);
+  checkSeveral(range, true);
   anchor = start;
 }
 
 function onClick(at: number, event: MouseEvent): void {
   rangeStart = null;
-  if (checksOnRowClick || (event.target as Element).closest('.check') !== null) toggle(at, event.shiftKey);
+  isOnCheckbox = (event.target as Element).closest('.check') !== null;
+  if (isOnCheckbox) toggle(at, event.shiftKey);
+}
+
+function onDoubleClick(row: Row): void {
+  if (!isOnCheckbox) emit('open', row);
 }
 
 function onKey(event: KeyboardEvent): void {
@@ -136,7 +146,7 @@ function onKey(event: KeyboardEvent): void {
     @update:active="onMove"
     @check-all="checkAll(checkState !== 'all')"
     @click="(_row, at, event) => onClick(at, event)"
-    @dblclick="emit('open', $event)"
+    @dblclick="onDoubleClick"
     @shown="(first, last) => emit('shown', first, last)"
     @keydown="onKey"
   >

@@ -1,12 +1,10 @@
 <script setup lang="ts">
-/**
- * The rows of a comparison, each with a checkbox and a summary of both values. A click or Space checks a row, Shift
- * extends the range, and Enter opens the znode.
- */
+/** The rows of a comparison or a review, each with a checkbox, its notes and a summary of both values. */
 import { computed, shallowRef } from 'vue';
 import { escapeValueForDisplay } from '#core/model/display-escape.ts';
 import { canCheckDifference } from './difference-selection.ts';
 import type { VirtualTableColumn } from '../../shared/view/components/patterns/table-rows.ts';
+import type { SelectionState } from '../../shared/view/components/patterns/use-row-selection.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
@@ -16,52 +14,58 @@ import type { CompareRow } from './compare-rows.ts';
 import { listValueOrigins, resolveSidePath, type ComparisonSide } from './compare-sides.ts';
 import CompareSideName from './CompareSideName.vue';
 import DifferenceList from './DifferenceList.vue';
-import { summarizeSetting, type ZnodeSummary } from './difference-summary.ts';
-import { describeRow, formatPartName } from './difference-text.ts';
-import { getRowCheckState, isInSelectAll } from './row-selection.ts';
+import { findCommonStart, summarizeSetting, type ZnodeSummary } from './difference-summary.ts';
+import { formatPartName, isMutedRow, type NoteColumn } from './difference-text.ts';
+import type { TickChange } from './row-selection.ts';
 import { useDifferenceSummaries } from './use-difference-summaries.ts';
 
-const { jobId, rows, sides, readsValues } = defineProps<{
-  jobId: string;
+const {
+  rows,
+  sides,
+  notes,
+  valuesJobId = undefined,
+} = defineProps<{
+  tableId: string;
   rows: readonly CompareRow[];
   /** The sides in display order. */
   sides: readonly [ComparisonSide, ComparisonSide];
-  checked: ReadonlySet<string>;
-  readsValues: boolean;
+  notes: readonly NoteColumn[];
+  /** The job through which the values without settings are read. Without it, only settings have values. */
+  valuesJobId?: string | undefined;
+  checkStateOf: (row: CompareRow) => SelectionState | undefined;
+  isInSelectAll?: ((row: CompareRow) => boolean) | undefined;
 }>();
 const active = defineModel<number>('active', { required: true });
-const emit = defineEmits<{ check: [rows: readonly CompareRow[], isChecked: boolean]; open: [row: CompareRow] }>();
+const emit = defineEmits<{ check: [change: TickChange]; open: [row: CompareRow] }>();
 const { t } = useText();
 const { bytes } = useFormat();
 const app = useAppStore();
 const formats = useCustomFormatsStore();
 
-const hasValues = ({ item, parts, isQuiet }: CompareRow): boolean =>
-  canCheckDifference(item) && parts.length === 0 && !isQuiet;
-const isMuted = ({ item, parts, isQuiet, isExpected }: CompareRow): boolean =>
-  !canCheckDifference(item) || parts.length > 0 || isQuiet || isExpected;
+const hasValues = ({ item, parts, isQuiet, setting }: CompareRow): boolean =>
+  setting !== undefined || (valuesJobId !== undefined && canCheckDifference(item) && parts.length === 0 && !isQuiet);
+const showsValues = computed(() => rows.some(hasValues));
 
-const columns = computed((): VirtualTableColumn<CompareRow>[] => [
-  {
-    key: 'difference',
-    label: t('compare.difference'),
-    text: (row) => describeRow(row, sides, app.settings.hideSecrets),
-    isLast: (row) => !hasValues(row),
-  },
-  ...sides.map((side) => ({
+const columns = computed((): VirtualTableColumn<CompareRow>[] => {
+  const leading = notes.filter(({ spare }) => !spare);
+  const trailing = notes.filter(({ spare }) => spare);
+  const values = sides.map((side) => ({
     key: side.key,
     label: side.name,
     text: (row: CompareRow) => formatCopiedValue(row, side),
-  })),
-]);
+  }));
+  const isLast = (row: CompareRow): boolean => trailing.length === 0 && !hasValues(row);
+  return [
+    ...leading.map((note) => (note === leading.at(-1) ? { ...note, isLast } : note)),
+    ...(showsValues.value ? values : []),
+    ...trailing,
+  ];
+});
 const visibleRange = shallowRef<readonly [number, number]>([0, 12]);
 const summaries = useDifferenceSummaries(
-  () => jobId,
+  () => valuesJobId ?? '',
   () => sides,
-  () =>
-    rows
-      .slice(visibleRange.value[0], visibleRange.value[1] + 1)
-      .filter((row) => readsValues && hasValues(row) && row.setting === undefined),
+  () => rows.slice(visibleRange.value[0], visibleRange.value[1] + 1).filter((row) => hasValues(row) && !row.setting),
 );
 
 const getTexts = ({ setting }: CompareRow) => (app.settings.hideSecrets ? setting : (setting?.unmasked ?? setting));
@@ -83,6 +87,13 @@ function formatValue(row: CompareRow, side: ComparisonSide): string {
 /** Values are read only for the rows on the screen. An empty cell would claim that the value is empty. */
 function formatCopiedValue(row: CompareRow, side: ComparisonSide): string {
   return hasValues(row) && getSummary(row, side) === undefined ? t('common.unknown') : formatValue(row, side);
+}
+
+/** Splits a value into the start that both sides have, which a narrow cell cuts first, and the rest. */
+function splitValue(row: CompareRow, side: ComparisonSide): string[] {
+  const text = formatValue(row, side);
+  const start = findCommonStart(text, formatValue(row, sides[0] === side ? sides[1] : sides[0]));
+  return start === '' ? [text] : [start, text.slice(start.length)];
 }
 
 function getTrailing(row: CompareRow, side: ComparisonSide): string | undefined {
@@ -107,16 +118,14 @@ function getPartName(row: CompareRow): string | undefined {
 <template>
   <DifferenceList
     v-model:active="active"
-    class="compare-table"
-    table-id="compare"
-    checks-on-row-click
+    :table-id="tableId"
     :columns="columns"
     :rows="rows"
-    :check-state-of="(row) => getRowCheckState(row, checked)"
+    :check-state-of="checkStateOf"
     :is-in-select-all="isInSelectAll"
     :part-name-of="getPartName"
     :root="resolveSidePath(sides[0], '')"
-    @check="(changed, isChecked) => emit('check', changed, isChecked)"
+    @check="emit('check', $event)"
     @open="emit('open', $event)"
     @shown="(first, last) => (visibleRange = [first, last])"
   >
@@ -124,17 +133,22 @@ function getPartName(row: CompareRow): string | undefined {
       <span class="side"><CompareSideName :side="side" /></span>
     </template>
     <template #part="{ row }">
-      <span class="part" :class="{ mono: row.setting, muted: isMuted(row) }">{{ getPartName(row) }}</span>
+      <span class="part" :class="{ mono: row.setting, muted: isMutedRow(row) }">{{ getPartName(row) }}</span>
     </template>
-    <template #difference="{ row }">
-      <span :class="{ muted: isMuted(row) }">{{ describeRow(row, sides, app.settings.hideSecrets) }}</span>
+    <template v-for="note in notes" :key="note.key" #[note.key]="{ row }">
+      <span :class="note.getClass?.(row)">{{ note.text(row) }}</span>
     </template>
     <template v-for="side in sides" :key="side.key" #[side.key]="{ row }">
       <span class="side value">
         <span v-if="isRaw(row, side)" class="raw muted">{{ t('value.custom.raw') }}</span>
-        <span class="truncate" :class="getSummary(row, side)?.kind === 'text' ? 'mono' : 'muted'">{{
-          formatValue(row, side)
-        }}</span>
+        <span
+          v-for="(piece, at) in splitValue(row, side)"
+          :key="at"
+          class="piece truncate"
+          :class="getSummary(row, side)?.kind === 'text' ? 'mono' : 'muted'"
+          :title="formatValue(row, side)"
+          >{{ piece }}</span
+        >
         <TrailingWhitespace class="mono" :symbols="getTrailing(row, side)" />
       </span>
     </template>
@@ -151,6 +165,15 @@ function getPartName(row: CompareRow): string | undefined {
 .side :deep(.connection-badge) {
   flex: 0 1 auto;
   min-width: 0;
+}
+
+.piece {
+  white-space: pre;
+}
+
+.piece:has(+ .piece) {
+  flex-shrink: 1000;
+  min-width: 2ch;
 }
 
 .part {

@@ -2,7 +2,8 @@
 /** Marks the selected rows as expected to differ, and removes such marks. */
 import { ChevronDown } from '@lucide/vue';
 import { computed } from 'vue';
-import { ANY_KEY, type IgnoredField } from '#core/model/ignored-fields.ts';
+import { ANY_KEY, ANY_ZNODES, type IgnoredField } from '#core/model/ignored-fields.ts';
+import { getZnodeName } from '#core/model/znode-path.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
 import { joinMenuGroups, type MenuAction } from '../../shared/view/components/base/menu-item.ts';
@@ -37,10 +38,11 @@ function listItems() {
   const inZnode = t(
     new Set(rows.map(({ path }) => path)).size > 1 ? 'compare.expected.inThese' : 'compare.expected.inThis',
   );
-  // A whole value has no key by which it could be recognised in another znode.
-  const everywhere = markable.value.some(({ key }) => key === ANY_KEY)
-    ? []
-    : markable.value.map(({ key }) => ({ znode: null, key }));
+  // A whole value has no key, so it is recognised by the name of its znode.
+  const everywhere = markable.value.map(({ znode, key }) => {
+    if (key !== ANY_KEY) return { znode: null, key };
+    return { znode: znode === '' ? znode : `${ANY_ZNODES}/${getZnodeName(`/${znode}`)}`, key };
+  });
   const marks = rows.flatMap((row) => listMarks(row, expected.matcher.value));
 
   return joinMenuGroups([

@@ -22,14 +22,16 @@ export interface CompareRow {
   readonly parts: readonly CompareRow[];
   /** Such a row is folded, and is not counted as a difference. */
   readonly isExpected: boolean;
-  /** Whether copying the row could overwrite a value that is expected to differ. */
-  readonly holdsExpected: boolean;
+  /** Whether the row is only shown, because its znode is one choice. */
+  readonly isDetail: boolean;
   /** Whether only formatting differs. */
   readonly isQuiet: boolean;
 }
 
 export interface RowRules {
   readonly expected: IgnoredFieldMatcher;
+  /** Whether the parts of a znode are only details. */
+  readonly keepsWhole?: boolean;
   /** Whether a custom format decodes the znode, so that its stored text does not have its settings. */
   readonly hasCustomFormat: (path: string) => boolean;
   /** Whether the whole value is masked, including its keys. */
@@ -42,57 +44,56 @@ const NO_PARTS: readonly CompareRow[] = [];
 
 const getRealTexts = (setting: ListedSetting) => setting.unmasked ?? setting;
 
+/** A review has them beside the write that it describes. */
+export const getValueDetails = (item: TransferZnodeResult) => item.review?.values ?? item;
+
 function createRow(item: TransferZnodeResult, kind: CompareRow['kind'], fields: Partial<CompareRow> = {}): CompareRow {
   const { path, differences } = item;
   const { isExpected = false, setting } = fields;
   const id = kind === 'znode' ? path : [path, kind, setting?.id].join(ID_SEPARATOR);
-  const defaults = { differences, parts: NO_PARTS, isExpected, holdsExpected: isExpected, isQuiet: false };
+  const defaults = { differences, parts: NO_PARTS, isExpected, isDetail: false, isQuiet: false };
   return { id, path, item, kind, ...defaults, ...fields };
 }
 
-function createParent(item: TransferZnodeResult, parts: readonly CompareRow[]): CompareRow {
-  return createRow(item, 'znode', { parts, isExpected: parts.every(({ isExpected }) => isExpected) });
+function createParent(item: TransferZnodeResult, parts: readonly CompareRow[], { keepsWhole }: RowRules): CompareRow {
+  const isExpected = parts.every((part) => part.isExpected);
+  return createRow(item, 'znode', {
+    parts: keepsWhole ? parts.map((part) => ({ ...part, isDetail: true })) : parts,
+    isExpected,
+  });
 }
 
 function listSettingParts(item: TransferZnodeResult, settings: readonly ListedSetting[], { expected }: RowRules) {
   const rows = settings.map((setting) =>
     createRow(item, 'setting', { setting, isExpected: expected.coversSetting(item.path, getRealTexts(setting)) }),
   );
-  const holdsExpected = rows.some(({ isExpected }) => isExpected);
-  const formatting = createRow(item, 'formatting', { isQuiet: true, isExpected: !expected.isEmpty, holdsExpected });
-  return item.formattingDiffers ? [...rows, formatting] : rows;
-}
-
-/** Whether a value that is shown as one row has a marked key. If its settings are unknown, it may have one. */
-function mayHoldExpected({ path, settings, wholeValueReason }: TransferZnodeResult, rules: RowRules): boolean {
-  const { expected, hasCustomFormat } = rules;
-  if (wholeValueReason !== undefined || hasCustomFormat(path)) return expected.appliesTo(path);
-  return settings?.some((setting) => expected.coversSetting(path, getRealTexts(setting))) === true;
+  const formatting = createRow(item, 'formatting', { isQuiet: true, isExpected: !expected.isEmpty });
+  return getValueDetails(item).formattingDiffers ? [...rows, formatting] : rows;
 }
 
 export function createZnodeRow(item: TransferZnodeResult, rules: RowRules): CompareRow {
   const { path, action, differences } = item;
   if (action !== 'change' || !differences.includes('data')) return createRow(item, 'znode');
 
-  const settings = item.settings !== undefined && !rules.hasCustomFormat(path) ? item.settings : undefined;
+  const listed = getValueDetails(item).settings;
+  const settings = listed !== undefined && !rules.hasCustomFormat(path) ? listed : undefined;
   const others = differences.filter((each) => each !== 'data');
   const otherParts = others.length === 0 ? [] : [createRow(item, 'other', { differences: others })];
   if (settings?.length && !rules.isMasked(path))
-    return createParent(item, [...listSettingParts(item, settings, rules), ...otherParts]);
+    return createParent(item, [...listSettingParts(item, settings, rules), ...otherParts], rules);
 
-  const compared = settings?.map(getRealTexts);
-  const isExpected = rules.expected.coversValue(path, compared);
-  const holdsExpected = isExpected || mayHoldExpected(item, rules);
+  const isExpected = rules.expected.coversValue(path, settings?.map(getRealTexts));
   const isQuiet = settings?.length === 0;
-  if (others.length === 0) return createRow(item, 'znode', { isExpected, holdsExpected, isQuiet });
-  if (!isExpected) return createRow(item, 'znode', { holdsExpected });
+  if (others.length === 0) return createRow(item, 'znode', { isExpected, isQuiet });
+  if (!isExpected) return createRow(item, 'znode');
 
-  return createParent(item, [createRow(item, 'value', { differences: ['data'], isExpected, isQuiet }), ...otherParts]);
+  const value = createRow(item, 'value', { differences: ['data'], isExpected, isQuiet });
+  return createParent(item, [value, ...otherParts], rules);
 }
 
-/** Returns the rows that count as one difference each. */
+/** Returns the rows that are one choice each. */
 export const listLeaves = (znode: CompareRow): readonly CompareRow[] =>
-  znode.parts.length === 0 ? [znode] : znode.parts;
+  znode.parts[0]?.isDetail === false ? znode.parts : [znode];
 
 export interface RowFilter {
   /** A part of a path or a key, in lower case. */
@@ -104,7 +105,7 @@ export interface RowFilter {
 export function listShownRows(znodes: readonly CompareRow[], { text, showsExpected }: RowFilter): CompareRow[] {
   return znodes.flatMap((znode) => {
     const hasPath = znode.path.toLowerCase().includes(text);
-    const shown = listLeaves(znode).filter(
+    const shown = (znode.parts.length === 0 ? [znode] : znode.parts).filter(
       ({ isExpected, setting }) =>
         (showsExpected || !isExpected) && (hasPath || setting?.key.toLowerCase().includes(text) === true),
     );

@@ -18,6 +18,8 @@ export interface ComparisonSide {
   readonly name: string;
   /** The connection whose badge stands for this side. It is undefined if the name is a path or a file name. */
   readonly badgeId: string | undefined;
+  /** Set if the name is a word such as “Now”. */
+  readonly isLabel?: true;
 }
 
 /** Returns the sides `a` and `b`, with names that always differ if their connections or paths do. */

@@ -1,5 +1,6 @@
 /** Pure functions that turn the checked rows of a comparison into the list of znodes to write. */
 
+import { getRelativeParent } from '#core/model/relative-path.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 
 export type ComparisonSideKey = 'a' | 'b';
@@ -21,8 +22,6 @@ export interface ZnodeSelectedForWrite {
   readonly below: boolean;
   /** The IDs of the only settings to copy. */
   readonly settings?: string[];
-  /** How many of these settings the source lacks, so that copying removes them. */
-  readonly removedSettings?: number;
   /** Whether the target keeps its ACL. */
   readonly keepsAcl?: boolean;
 }
@@ -59,24 +58,36 @@ export function setDifferencesChecked(
   return next;
 }
 
+/** Removes each create whose parent stays missing, and each deletion whose child stays. */
+export function dropIncomplete(writes: readonly DifferenceWithAction[], selected: Set<string>): Set<string> {
+  const actions = new Map(writes.map(({ path, action }) => [path, action]));
+  for (const { path, action } of writes) {
+    const parent = getRelativeParent(path);
+    if (action === 'create' && parent !== null && actions.get(parent) === 'create' && !selected.has(parent))
+      selected.delete(path);
+  }
+  for (const { path } of writes.toReversed()) {
+    const parent = getRelativeParent(path);
+    if (parent !== null && actions.get(parent) === 'remove' && !selected.has(path)) selected.delete(parent);
+  }
+  return selected;
+}
+
 /**
- * Returns the checked znodes, and their ancestors that the side `to` lacks. No descendant is implied.
+ * Selects or clears znodes, together with the ancestors and descendants that depend on them.
  *
- * @param items All loaded differences.
+ * @param writes What a write does to each znode, in tree order.
  */
-export function planDifferenceCopy(
-  items: readonly DifferenceWithAction[],
-  checkedRows: readonly DifferenceWithAction[],
-  to: ComparisonSideKey,
-): ZnodeSelectedForWrite[] {
-  const missingAction = ONLY_ON_SIDE_ACTIONS[getOtherSide(to)];
-  const missing = new Set(items.filter(({ action }) => action === missingAction).map(({ path }) => path));
-  const paths = new Set<string>();
-  const add = (path: string): void => {
-    const parent = path === '' ? null : path.slice(0, Math.max(0, path.lastIndexOf('/')));
-    if (parent !== null && missing.has(parent) && !paths.has(parent)) add(parent);
-    paths.add(path);
-  };
-  for (const { path } of checkedRows) add(path);
-  return [...paths].map((path) => ({ path, below: false }));
+export function setDifferencesSelected(
+  writes: readonly DifferenceWithAction[],
+  selected: ReadonlySet<string>,
+  changed: readonly DifferenceWithAction[],
+  isSelected: boolean,
+): Set<string> {
+  const next = setDifferencesChecked(writes, selected, changed, isSelected);
+  const missing = new Set(writes.filter(({ action }) => action === 'create').map(({ path }) => path));
+  for (const { path } of isSelected ? changed.filter(canCheckDifference) : [])
+    for (let at = getRelativeParent(path); at !== null && missing.has(at) && !next.has(at); at = getRelativeParent(at))
+      next.add(at);
+  return dropIncomplete(writes, next);
 }

@@ -7,14 +7,15 @@ import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import type { SettingTexts } from '#core/model/value-details.ts';
 import { formatSequenceSuffix } from '#core/model/znode-path.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
-import { excerptChange, findCommonName } from '../../values/view/change-excerpt.ts';
 import { maskHiddenSecrets, type HiddenSecrets } from '../../values/view/hidden-secrets.ts';
 import { removeLineBreak, showTrailingWhitespace, toSummaryLine } from '../../values/view/trailing-whitespace.ts';
 import { buildValueDiffSides } from '../../values/view/layered-value.ts';
 import { decodeUtf8Text } from '../../values/view/utf8-text.ts';
 import type { TransferZnodeDetails, TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 
-const MAX_SUMMARY_LENGTH = 120;
+const MAX_SUMMARY_LENGTH = 300;
+/** This much of what two values have in common stays visible before their difference. */
+const CONTEXT_LENGTH = 4;
 
 export type ZnodePair = Readonly<Record<'a' | 'b', TransferZnodeDetails | null>>;
 
@@ -27,6 +28,13 @@ export type ZnodeSummary =
 /** Formats an ACL entry without the password hash of a digest. */
 const formatAclBriefly = (acl: Acl): string =>
   formatAcl(acl.id.scheme === 'digest' ? { ...acl, id: { ...acl.id, id: acl.id.id.split(':')[0] ?? '' } } : acl);
+
+/** Returns the start of a text that a narrow cell may cut, because the other text has it too. */
+export function findCommonStart(text: string, other: string): string {
+  let common = 0;
+  while (common < text.length && text[common] === other[common]) common++;
+  return text === other || common < 3 * CONTEXT_LENGTH ? '' : sliceText(text, 0, common - CONTEXT_LENGTH);
+}
 
 /** Returns the first differing line. If the masked texts are equal, the difference is probably in the first secret. */
 function findLineToShow(a: readonly string[], b: readonly string[]): number {
@@ -72,14 +80,15 @@ export function summarizeDifference(
     if (!lines) return { kind: 'binary', bytes: node.data.length };
 
     const summaryLine = toSummaryLine(lines[lineAt] ?? '', otherLine, lines.length === 1);
-    const other = toSummaryLine(otherLine, summaryLine, false).trimEnd();
-    const name = findCommonName(summaryLine, other);
-    const line = name + excerptChange(summaryLine.trimEnd().slice(name.length), other.slice(name.length));
+    const line = summaryLine.trimEnd();
+    // A line that is too long starts shortly before its difference.
+    const start = line.length > MAX_SUMMARY_LENGTH ? findCommonStart(line, otherLine).length : 0;
 
-    const isCut = (!line.endsWith('…') && (lines.length > 1 || lineAt > 0)) || line.length > MAX_SUMMARY_LENGTH;
+    const isCut = lines.length > 1 || lineAt > 0 || line.length > start + MAX_SUMMARY_LENGTH;
+    const shown = escapeValueForDisplay(sliceText(line, start, start + MAX_SUMMARY_LENGTH));
     return {
       kind: 'text',
-      text: `${escapeValueForDisplay(sliceText(line, 0, MAX_SUMMARY_LENGTH))}${isCut ? ' …' : ''}`,
+      text: `${start > 0 ? '…' : ''}${shown}${isCut ? ' …' : ''}`,
       trailing: showTrailingWhitespace(summaryLine),
     };
   }
@@ -88,12 +97,11 @@ export function summarizeDifference(
 
 /** Summarizes one side of a differing setting. A map or a list is joined into one line. */
 export function summarizeSetting(setting: SettingTexts, side: 'a' | 'b'): ZnodeSummary {
-  const [text, other] = side === 'a' ? [setting.a, setting.b] : [setting.b, setting.a];
+  const text = setting[side];
   if (text === null) return { kind: 'notSet' };
   if (text === '') return { kind: 'empty' };
 
-  const toLine = (value: string): string => value.trimEnd().replace(/\s*\n\s*/g, ' ');
-  const line = other === null ? toLine(text) : excerptChange(toLine(text), toLine(other));
+  const line = text.trimEnd().replace(/\s*\n\s*/g, ' ');
   const trailing = text.includes('\n') ? undefined : showTrailingWhitespace(text);
   return { kind: 'text', text: escapeValueForDisplay(line), trailing };
 }

@@ -2,12 +2,22 @@
 
 import { escapeValueForDisplay } from '#core/model/display-escape.ts';
 import type { ListedSetting } from '#core/model/value-details.ts';
-import { ONLY_ON_SIDE_ACTIONS } from './difference-selection.ts';
+import { canCheckDifference, ONLY_ON_SIDE_ACTIONS } from './difference-selection.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 import { useZnodeJobResultFormatter } from '../../jobs/view/use-znode-job-result-formatter.ts';
+import type { VirtualTableColumn } from '../../shared/view/components/patterns/table-rows.ts';
 import type { CompareRow } from './compare-rows.ts';
 import type { ComparisonSide } from './compare-sides.ts';
+
+/** A column that describes a row. It stands before the values, unless it is spare. */
+export interface NoteColumn extends VirtualTableColumn<CompareRow> {
+  readonly text: (row: CompareRow) => string;
+  readonly getClass?: (row: CompareRow) => string;
+}
+
+export const isMutedRow = ({ item, parts, isQuiet, isExpected }: CompareRow): boolean =>
+  !canCheckDifference(item) || parts.length > 0 || isQuiet || isExpected;
 
 export function describeDifference(item: TransferZnodeResult, sides: readonly ComparisonSide[]): string {
   const { t } = useText();
@@ -41,6 +51,12 @@ export function describeRow(row: CompareRow, sides: readonly ComparisonSide[], h
   return reason === undefined
     ? text
     : t('compare.wholeValue', { text, reason: t(`compare.wholeValueReasons.${reason}`) });
+}
+
+/** Returns the setting of a row for a diff, whose left side is `a`. */
+export function toRevealedSetting({ setting }: CompareRow, [left, right]: readonly [ComparisonSide, ComparisonSide]) {
+  const texts = setting?.unmasked ?? setting;
+  return texts && { key: texts.key, a: texts[left.key], b: texts[right.key] };
 }
 
 /** Names a row below a znode. `key` is the key of a setting as it is shown. */

@@ -1,120 +1,112 @@
-/** Decides which rows of a comparison are checked together, and what copying them writes. */
+/** Decides which rows of differences are checked together, and what copying them writes. */
 
-import type { SelectionState } from '../../shared/view/components/patterns/use-row-selection.ts';
-import { listLeaves, type CompareRow } from './compare-rows.ts';
+import type { MarkedChange } from '#core/model/value-details.ts';
+import { getValueDetails, listLeaves, type CompareRow } from './compare-rows.ts';
 import {
   canCheckDifference,
-  getOtherSide,
-  planDifferenceCopy,
-  setDifferencesChecked,
-  type ComparisonSideKey,
+  dropIncomplete,
+  setDifferencesSelected,
   type DifferenceWithAction,
   type ZnodeSelectedForWrite,
 } from './difference-selection.ts';
 
-/** Formatting is copied with the whole value, which would overwrite the settings that are expected to differ. */
-const canCheck = ({ kind, item, holdsExpected }: CompareRow): boolean =>
-  canCheckDifference(item) && !(kind === 'formatting' && holdsExpected);
-
-export const isInSelectAll = ({ isExpected, holdsExpected }: CompareRow): boolean => !isExpected && !holdsExpected;
-
-/** Returns the rows for which a checkbox stands. That of a znode omits the expected parts, unless it has no others. */
-function listTargets(row: CompareRow): readonly CompareRow[] {
-  const leaves = listLeaves(row).filter(canCheck);
-  const unexpected = leaves.filter(isInSelectAll);
-  return unexpected.length > 0 ? unexpected : leaves;
+export interface Ticks {
+  /** The IDs of rows. The path of a znode stands for all its parts. */
+  readonly ids: ReadonlySet<string>;
+  /** The rows that were checked one by one. Only that is consent to change a marked setting. */
+  readonly own: ReadonlySet<string>;
 }
 
-/** Returns undefined if the row has no checkbox. */
-export function getRowCheckState(row: CompareRow, checked: ReadonlySet<string>): SelectionState | undefined {
-  const targets = listTargets(row);
-  if (targets.length === 0) return undefined;
-  if (targets.every(({ id }) => checked.has(id))) return 'all';
-  return row.parts.some(({ id }) => checked.has(id)) ? 'some' : 'none';
+export const NO_TICKS: Ticks = { ids: new Set(), own: new Set() };
+
+export interface SelectableRows {
+  /** The znodes that can be written, by path and in tree order. It includes those that a filter hides. */
+  readonly znodes: ReadonlyMap<string, CompareRow>;
+  /** What a write does to each of them. */
+  readonly writes: readonly DifferenceWithAction[];
+  readonly isMarked: (leaf: CompareRow) => boolean;
 }
 
-/** Returns the checked rows that count as one difference each. Rows that a filter hides are never copied. */
-export function listCheckedLeaves(shown: readonly CompareRow[], checked: ReadonlySet<string>): CompareRow[] {
-  const hasWholeValue = ({ item, parts }: CompareRow): boolean =>
-    parts.filter(({ kind, id }) => kind === 'setting' && checked.has(id)).length === item.settings?.length;
+const listSettingRows = ({ parts }: CompareRow) => parts.filter(({ kind }) => kind === 'setting');
 
-  return shown
-    .filter(({ kind }) => kind === 'znode')
-    .flatMap((znode) =>
-      listLeaves(znode).filter(
-        (row) => checked.has(row.id) && canCheck(row) && (row.kind !== 'formatting' || hasWholeValue(znode)),
-      ),
-    );
-}
+/** Returns the IDs of the rows that the ticks select. A row is left out if it needs a row that is not selected. */
+export function resolveTicks({ znodes, writes, isMarked }: SelectableRows, { ids, own }: Ticks): Set<string> {
+  const checked = new Set<string>();
+  if (ids.size === 0) return checked;
 
-/** Checks or unchecks rows. Several rows at once, as in a range or Select all, check nothing that is expected. */
-export function setRowsChecked(
-  shown: readonly CompareRow[],
-  checked: ReadonlySet<string>,
-  changed: readonly CompareRow[],
-  isChecked: boolean,
-): Set<string> {
-  const znodes = new Map(shown.filter(({ kind }) => kind === 'znode').map((row) => [row.path, row]));
-  // A range that ends among the parts of a znode includes its heading, but not its further parts.
-  const withParts = new Set(changed.filter(({ kind }) => kind !== 'znode').map(({ path }) => path));
-  const leaves = changed
-    .filter(({ kind, path }) => kind !== 'znode' || !withParts.has(path))
-    .flatMap(isChecked ? listTargets : listLeaves)
-    .filter((row) => !isChecked || changed.length === 1 || isInSelectAll(row));
-
-  const wholeZnodes = leaves.filter(({ kind }) => kind === 'znode').map(({ item }) => item);
-  const items = [...znodes.values()].map(({ item }) => item);
-  const next = setDifferencesChecked(items, checked, wholeZnodes, isChecked);
-
-  for (const row of leaves.filter(({ kind }) => kind !== 'znode')) {
-    const siblings = znodes.get(row.path)?.parts ?? [];
-    if (isChecked) next.add(row.id);
-    else next.delete(row.id);
-
-    if (isChecked && row.kind === 'formatting') {
-      for (const { kind, id } of siblings) if (kind === 'setting') next.add(id);
-    } else if (!isChecked && row.kind === 'setting') {
-      next.delete(siblings.slice(-2).find(({ kind }) => kind === 'formatting')?.id ?? row.id);
+  for (const znode of znodes.values()) {
+    const isWhole = ids.has(znode.path);
+    for (const leaf of listLeaves(znode)) {
+      // Formatting is copied as the whole value. Its row follows those of the settings.
+      const isComplete = leaf.kind !== 'formatting' || listSettingRows(znode).every(({ id }) => checked.has(id));
+      if ((isWhole || ids.has(leaf.id)) && isComplete && (own.has(leaf.id) || !isMarked(leaf))) checked.add(leaf.id);
     }
   }
-  return next;
+  return dropIncomplete(writes, checked);
 }
 
-function selectParts(path: string, parts: readonly CompareRow[], to: ComparisonSideKey): ZnodeSelectedForWrite {
-  const has = (...kinds: CompareRow['kind'][]): boolean => parts.some(({ kind }) => kinds.includes(kind));
+export interface TickChange {
+  /** The rows as they are shown, so that a znode has only its shown parts. */
+  readonly rows: readonly CompareRow[];
+  readonly isChecked: boolean;
+  /** Whether the user has operated the checkbox of this one row. */
+  readonly isOwn: boolean;
+}
+
+export function changeTicks(all: SelectableRows, ticks: Ticks, { rows, isChecked, isOwn }: TickChange): Ticks {
+  // A range that ends among the parts of a znode includes its heading, but not its further parts.
+  const withParts = new Set(rows.filter(({ kind, isDetail }) => kind !== 'znode' && !isDetail).map(({ path }) => path));
+  const leaves = rows
+    .filter(({ kind, path, isDetail }) => !isDetail && (kind !== 'znode' || !withParts.has(path)))
+    .flatMap(listLeaves)
+    .filter(({ item }) => canCheckDifference(item));
+
+  const wholeZnodes = leaves.filter(({ kind }) => kind === 'znode').map(({ item }) => item);
+  const ids = setDifferencesSelected(all.writes, resolveTicks(all, ticks), wholeZnodes, isChecked);
+  for (const leaf of leaves.filter(({ kind }) => kind !== 'znode')) {
+    const settings = leaf.kind === 'formatting' ? listSettingRows(all.znodes.get(leaf.path) ?? leaf) : [];
+    if (isChecked) for (const { id } of [leaf, ...settings]) ids.add(id);
+    else ids.delete(leaf.id);
+  }
+
+  const consented = isOwn && isChecked ? rows.map(({ id }) => id) : [];
+  const own = new Set([...ticks.own, ...consented].filter((id) => ids.has(id)));
+  const checked = resolveTicks(all, { ids, own });
+  // A znode stays selected if its rows change, as when secrets are shown.
+  for (const znode of all.znodes.values())
+    if (listLeaves(znode).every(({ id }) => checked.has(id))) checked.add(znode.path);
+  return { ids: checked, own };
+}
+
+/** Returns the rows of a znode that cause its marked changes. Without a row for a setting, all its data does. */
+export function assignMarkedChanges(znode: CompareRow, changes: readonly MarkedChange[]) {
+  const dataLeaves = listLeaves(znode).filter(({ kind }) => kind !== 'other');
+  const byId = new Map<string, { readonly path: string; readonly changes: MarkedChange[] }>();
+
+  for (const change of changes) {
+    const owner = dataLeaves.find(({ setting }) => setting !== undefined && setting.id === change.settingId);
+    for (const { id } of owner ? [owner] : dataLeaves)
+      byId.set(id, { path: znode.path, changes: [...(byId.get(id)?.changes ?? []), change] });
+  }
+  return byId;
+}
+
+/** Returns what a job must write to copy the checked rows of one znode. No descendant is implied. */
+export function planZnodeCopy(leaves: readonly CompareRow[]): ZnodeSelectedForWrite {
+  const { path, item } = leaves[0] as CompareRow;
+  const has = (...kinds: CompareRow['kind'][]): boolean => leaves.some(({ kind }) => kinds.includes(kind));
+  if (has('znode')) return { path, below: false };
+
+  const { settings: differing, formattingDiffers } = getValueDetails(item);
+  const settings = leaves.flatMap(({ setting }) => setting?.id ?? []);
   const isWholeValue = has('formatting', 'value');
-  const differsInMore = parts.some(({ item }) => item.differences.length > 1);
-  const removedSettings = parts.filter(({ setting }) => setting?.[getOtherSide(to)] === null).length;
+  // The whole value can be copied even where a single setting cannot be written.
+  const hasAllSettings = settings.length > 0 && settings.length === differing?.length && !formattingDiffers;
 
   return {
     path,
     below: false,
-    ...(!isWholeValue && { settings: parts.flatMap(({ setting }) => setting?.id ?? []) }),
-    ...(!isWholeValue && removedSettings > 0 && { removedSettings }),
-    ...(!has('other') && (!isWholeValue || differsInMore) && { keepsAcl: true }),
+    ...(!isWholeValue && !hasAllSettings && { settings }),
+    ...(!has('other') && (!isWholeValue || item.differences.length > 1) && { keepsAcl: true }),
   };
-}
-
-/**
- * Returns what a job must write to copy the checked rows to the side `to`.
- *
- * @param items All loaded differences.
- */
-export function planRowCopy(
-  items: readonly DifferenceWithAction[],
-  leaves: readonly CompareRow[],
-  to: ComparisonSideKey,
-): ZnodeSelectedForWrite[] {
-  const partsByPath = new Map<string, CompareRow[]>();
-  for (const row of leaves.filter(({ kind }) => kind !== 'znode')) {
-    const parts = partsByPath.get(row.path) ?? [];
-    parts.push(row);
-    partsByPath.set(row.path, parts);
-  }
-
-  const checkedItems = leaves.map(({ item }) => item);
-  return planDifferenceCopy(items, checkedItems, to).map((znode) => {
-    const parts = partsByPath.get(znode.path);
-    return parts === undefined ? znode : selectParts(znode.path, parts, to);
-  });
 }

@@ -1,13 +1,14 @@
-/** Loads the differences that a comparison found, turns them into rows, and tracks which ones are checked. */
+/** Loads the differences that a comparison found, and tracks the direction in which they are copied. */
 
 import { computed, ref, shallowRef, watch } from 'vue';
+import { comparePathsNaturally } from '#core/model/natural-order.ts';
 import { useJobsStore, type TransferAction, type TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 import { useRequest } from '../../shared/view/base/use-request.ts';
-import { useAppStore } from '../../shared/view/stores/app.ts';
 import { useCustomFormatsStore } from '../../values/view/stores/custom-formats.ts';
-import { createZnodeRow, listLeaves, listShownRows, type CompareRow, type RowRules } from './compare-rows.ts';
-import { isSecretOnAnySide, listValueOrigins, type ComparisonSide } from './compare-sides.ts';
-import { listCheckedLeaves, setRowsChecked } from './row-selection.ts';
+import { listLeaves, type CompareRow } from './compare-rows.ts';
+import type { ComparisonSide } from './compare-sides.ts';
+import { getOtherSide, ONLY_ON_SIDE_ACTIONS, type ComparisonSideKey } from './difference-selection.ts';
+import { useDifferenceRows, type DifferenceRows } from './use-difference-rows.ts';
 import { useExpectedKeys } from './use-expected-keys.ts';
 
 export const MAX_LOADED_DIFFERENCES = 20_000;
@@ -25,21 +26,27 @@ export type DifferenceFilter = keyof typeof DIFFERENCE_FILTERS;
 
 interface LoadedDifferences {
   readonly jobId: string;
+  /** The differences of every filter that has been chosen, so that a filter drops no selection. */
   readonly items: readonly TransferZnodeResult[];
-  readonly total: number;
-  /** The znodes that both sides have, whatever the filter. Their rows are counted. */
-  readonly changed: readonly TransferZnodeResult[];
+  /** Says for each of these filters whether it has more differences than were loaded. */
+  readonly isCut: Partial<Record<DifferenceFilter, boolean>>;
 }
 
-async function readPages(jobId: string, filter: DifferenceFilter, signal: AbortSignal) {
-  const items: TransferZnodeResult[] = [];
+async function loadFilter(known: LoadedDifferences, filter: DifferenceFilter, signal: AbortSignal) {
+  const isPartOfAll = filter !== 'skipped' && known.isCut.all === false;
+  if (filter in known.isCut || isPartOfAll) return known;
+
+  const items = new Map(known.items.map((item) => [item.path, item]));
   let total = 1;
   for (let from = 0; from < Math.min(total, MAX_LOADED_DIFFERENCES) && !signal.aborted; from += PAGE_SIZE) {
-    const page = await useJobsStore().items(jobId, DIFFERENCE_FILTERS[filter], from, PAGE_SIZE);
-    items.push(...page.items);
+    const page = await useJobsStore().items(known.jobId, DIFFERENCE_FILTERS[filter], from, PAGE_SIZE);
+    for (const item of page.items) items.set(item.path, item);
     total = page.total;
   }
-  return { items, total };
+
+  const merged = [...items.values()];
+  if (known.items.length > 0) merged.sort((a, b) => comparePathsNaturally(a.path, b.path));
+  return { ...known, items: merged, isCut: { ...known.isCut, [filter]: total > MAX_LOADED_DIFFERENCES } };
 }
 
 /** Says how the rows of the changed znodes differ from the job's counts, which are those of znodes. */
@@ -55,15 +62,19 @@ function countRows(znodes: readonly CompareRow[]) {
   };
 }
 
-function useRowRules(expected: ReturnType<typeof useExpectedKeys>, sides: () => readonly ComparisonSide[]) {
-  const app = useAppStore();
-  const formats = useCustomFormatsStore();
-  return computed((): RowRules => ({
-    expected: expected.matcher.value,
-    hasCustomFormat: (path) =>
-      listValueOrigins(sides(), path).some((each) => each && formats.find(each.connectionId, each.path)),
-    isMasked: (path) => app.settings.hideSecrets && isSecretOnAnySide(sides(), path),
-  }));
+/** Without a direction, a znode is checked as for a deletion, which implies no ancestor. */
+function getWriteAction({ action }: TransferZnodeResult, target: ComparisonSideKey | null): string {
+  if (action === 'change') return action;
+  return target !== null && action === ONLY_ON_SIDE_ACTIONS[getOtherSide(target)] ? 'create' : 'remove';
+}
+
+/** A tick is consent to the versions that were shown, so a refresh clears it if they have changed. */
+function clearChangedRows(list: DifferenceRows, next: readonly TransferZnodeResult[]): void {
+  const versions = new Map(next.map((item) => [item.path, JSON.stringify(item.versions)]));
+  const rows = [...list.selected.value.values()]
+    .flat()
+    .filter(({ path, item }) => versions.get(path) !== JSON.stringify(item.versions));
+  list.check({ rows, isChecked: false, isOwn: false });
 }
 
 /**
@@ -78,59 +89,59 @@ export function useDifferences(
   const jobs = useJobsStore();
   const formats = useCustomFormatsStore();
   const expected = useExpectedKeys();
-  const rules = useRowRules(expected, sides);
   const loaded = shallowRef<LoadedDifferences | null>(null);
   const { failure, load, cancel } = useRequest();
   const filter = ref<DifferenceFilter>('all');
-  const pathFilter = ref<string>('');
-  const showsExpected = ref<boolean>(false);
-  const checkedIds = shallowRef<ReadonlySet<string>>(new Set());
+  /** The side that a copy writes to. */
+  const target = ref<ComparisonSideKey | null>(null);
 
-  const changedRows = computed(
-    () => new Map(loaded.value?.changed.map((item) => [item.path, createZnodeRow(item, rules.value)])),
-  );
-  const znodes = computed(() =>
-    (loaded.value?.items ?? []).map((item) => changedRows.value.get(item.path) ?? createZnodeRow(item, rules.value)),
-  );
-  const counts = computed(() => countRows([...changedRows.value.values()]));
-  const rows = computed(() =>
-    listShownRows(znodes.value, { text: pathFilter.value.trim().toLowerCase(), showsExpected: showsExpected.value }),
-  );
-  const checkedRows = computed(() => listCheckedLeaves(rows.value, checkedIds.value));
+  const list = useDifferenceRows({
+    items: () => loaded.value?.items ?? [],
+    sides,
+    expected: () => expected.matcher.value,
+    getAction: (item) => getWriteAction(item, target.value),
+    isShown: ({ action }) => DIFFERENCE_FILTERS[filter.value].some((each) => each === action),
+  });
+  const counts = computed(() => countRows(list.znodes.value.filter(({ item }) => item.action === 'change')));
+  const isCut = computed(() => loaded.value?.isCut[filter.value] === true);
 
   async function read(jobId: string, signal: AbortSignal): Promise<void> {
     const job = jobs.byId.get(jobId);
-    const known = loaded.value?.jobId === jobId ? loaded.value.changed : undefined;
+    const isNew = loaded.value?.jobId !== jobId;
+    let next = !isNew && loaded.value ? loaded.value : { jobId, items: [], isCut: {} };
+    // The changed znodes are needed with any filter, because their rows are counted.
+    for (const each of ['all', 'change', filter.value] as const) next = await loadFilter(next, each, signal);
     // A row must not appear before it is known whether it is expected, and whether it has a custom format.
-    const [list] = await Promise.all([
-      readPages(jobId, filter.value, signal),
-      job && expected.load(job, signal),
-      formats.whenLoaded(),
-    ]);
-
-    const listed = list.items.filter(({ action }) => action === 'change');
-    const hasAllChanges = filter.value === 'change' || listed.length === job?.counts.change;
-    const changed = hasAllChanges ? listed : (known ?? (await readPages(jobId, 'change', signal)).items);
+    await Promise.all([isNew && job && expected.load(job, signal), formats.whenLoaded()]);
     if (signal.aborted) return;
 
-    loaded.value = { jobId, ...list, changed };
-    const ids = znodes.value.flatMap(listLeaves).map(({ id }) => id);
-    checkedIds.value = new Set(ids.filter((id) => checkedIds.value.has(id)));
+    if (isNew) clearChangedRows(list, next.items);
+    loaded.value = next;
+  }
+
+  function chooseTarget(side: ComparisonSideKey): void {
+    const rows = target.value === null ? [...list.selected.value.values()].flat() : [];
+    const own = target.value === null ? list.ticks.value.own : new Set<string>();
+    target.value = side;
+    list.forgetMarked();
+    list.ticks.value = { ids: new Set(rows.map(({ id }) => id)), own };
+    // The first direction keeps the ticks, and adds the parents that they need.
+    list.check({ rows, isChecked: true, isOwn: false });
   }
 
   watch(resultKey, () => {
     loaded.value = null;
     filter.value = 'all';
-    checkedIds.value = new Set();
+    target.value = null;
+    list.clear();
   });
+  watch(expected.keys, list.forgetMarked);
   watch([finishedJobId, filter], ([jobId]) => (jobId === null ? cancel() : load((signal) => read(jobId, signal))), {
     immediate: true,
   });
 
-  function setChecked(changed: readonly CompareRow[], isChecked: boolean): void {
-    checkedIds.value = setRowsChecked(rows.value, checkedIds.value, changed, isChecked);
-  }
+  const isDeletion = (item: TransferZnodeResult): boolean =>
+    target.value !== null && item.action === ONLY_ON_SIDE_ACTIONS[target.value];
 
-  const filters = { filter, pathFilter, showsExpected };
-  return { loaded, failure, ...filters, expected, counts, rows, checkedIds, checkedRows, setChecked };
+  return { loaded, failure, filter, isCut, expected, counts, list, target, chooseTarget, isDeletion };
 }

@@ -66,8 +66,6 @@ const SelectedPathSchema = v.object({ path: v.string(), below: v.boolean(), ifMi
 const WrittenPathSchema = v.object({
   ...SelectedPathSchema.entries,
   settings: v.optional(v.array(v.string())),
-  /** How many of the settings the source lacked in the comparison. Only the review uses it. */
-  removedSettings: v.optional(v.number()),
   keepsAcl: v.optional(v.boolean()),
 });
 
@@ -126,6 +124,8 @@ export const WriteJobSpecSchema = v.object({
   /** The number of missing or different znodes that the selection leaves out. It is only reported. */
   unselected: v.optional(CountSchema),
   only: v.nullable(v.pipe(v.array(WrittenPathSchema), v.maxLength(100_000))),
+  /** The znodes of which a review has selected only some settings, or only the data or the ACL. */
+  parts: v.optional(v.pipe(v.array(WrittenPathSchema), v.maxLength(100_000))),
   mappings: MappingsSchema,
 });
 export const MoveJobSpecSchema = v.object({

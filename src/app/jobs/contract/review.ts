@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { AclSchema, CountSchema } from '../../shared/contract/shapes.ts';
+import { valueDetailFields } from './value-details.ts';
 
 /** The maximum number of differences that a review lists. */
 export const MAX_REVIEW_ROWS = 100_000;
@@ -14,6 +15,8 @@ export const PreviewedWriteSchema = v.object({
   acl: v.optional(v.array(AclSchema)),
   isModeUnknown: v.optional(v.boolean()),
   hasDefaultAcl: v.optional(v.boolean()),
+  values: v.optional(v.object(valueDetailFields)),
+  versions: valueDetailFields.versions,
 });
 
 /** See `ReviewSelection` in src/core/transfer/api.ts. It is not part of a job's record, which every event carries. */

@@ -14,10 +14,19 @@ const ListedSettingSchema = v.object({
   unmasked: v.optional(v.object(textFields)),
 });
 
+const MarkedChangeSchema = v.object({
+  key: v.string(),
+  settingId: v.optional(v.string()),
+  isUncertain: v.optional(v.literal(true)),
+});
+
 export const valueDetailFields = {
   settings: v.optional(v.array(ListedSettingSchema)),
   formattingDiffers: v.optional(v.literal(true)),
   wholeValueReason: v.optional(v.picklist(WHOLE_VALUE_REASONS)),
+  marked: v.optional(v.array(MarkedChangeSchema)),
+  /** See `ZnodeVersions` in src/core/transfer/api.ts. */
+  versions: v.optional(v.object({ a: v.string(), b: v.string() })),
   /** See `JobNodeResult.hasUncomparedPart`. */
   hasUncomparedPart: v.optional(v.literal(true)),
 };

@@ -18,6 +18,7 @@ import type { JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec, TransferJobDeps }
 import { wrapOutputToIgnorePartialExport } from '#core/transfer/restart-export.ts';
 import type { OpenFileRegistry } from '../../sources/service/opened-files.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../connections/service/job-sessions.ts';
+import { createReviewComparer } from './review-comparer.ts';
 
 export interface JobSpecConversionDeps extends JobSessionDeps {
   readonly files: ExportFileSystem;
@@ -104,11 +105,25 @@ export const createLocalDeletionCheck =
     return Promise.reject(new UsageError('FolderHasExtraFiles', message));
   };
 
-function toEngineReview(work: TransferJobSpec, dryRun: boolean, selection: ReviewSelection | undefined) {
-  if (!('reviewed' in work) || work.reviewed !== true) return undefined;
-  if (dryRun) return 'list';
+async function toEngineReview(
+  deps: JobSpecConversionDeps,
+  work: TransferJobSpec,
+  dryRun: boolean,
+  selection: ReviewSelection | undefined,
+) {
+  if (!('reviewed' in work) || work.reviewed !== true) return {};
+  if (dryRun) return { review: 'list' as const, compareValues: await createReviewComparer(deps, work) };
   if (selection === undefined) throw new UsageError('NotResumable', jobMessages.selectionLost());
-  return selection;
+
+  // The job itself looks for marks only because of the znodes that did not fit in its review.
+  if (selection.createsAfter === null) return { review: selection };
+  return { review: selection, compareValues: await createReviewComparer(deps, work) };
+}
+
+/** The plan of selected rows reports their versions, which must be those that the rows have shown. */
+function pickSelectedZnodes({ only, parts, mappings }: Extract<TransferJobSpec, { kind: 'write' }>) {
+  const listsVersions = only !== null || parts !== undefined ? true : undefined;
+  return { only, parts, mappings, listsVersions, copySettings: copyStoredSettings } as const;
 }
 
 /**
@@ -153,7 +168,7 @@ export async function toTransferEngineJobSpec(
           },
           below: each.below,
         });
-  const review = toEngineReview(work, dryRun, selection);
+  const reviewed = await toEngineReview(deps, work, dryRun, selection);
   switch (work.kind) {
     case 'export': {
       const from = (await replayedSide(work.from)) ?? (await live(work.connectionId, work.path));
@@ -161,20 +176,18 @@ export async function toTransferEngineJobSpec(
       return { ...toExportJobSpec(deps.files, work, from, isResume), redaction };
     }
     case 'compare': {
-      const sides = { a: await side(work.a), b: await side(work.b) };
+      const sides = { a: await side(work.a), b: await side(work.b), listsVersions: true } as const;
       return { kind: 'compare', ...sides, counters: work.counters, compareValues: createRowComparer() };
     }
     case 'write': {
-      const { only, mappings } = work;
       const sides = { from: await side(work.from), to: await live(work.connectionId, work.path) };
-      const selected = { only, mappings, review, copySettings: copyStoredSettings } as const;
-      return { kind: 'write', ...sides, ...pickWriteOptions(work), ...selected };
+      return { kind: 'write', ...sides, ...pickWriteOptions(work), ...pickSelectedZnodes(work), ...reviewed };
     }
     case 'move': {
       const { policy, keepCounters, children, mappings } = work;
       const from = await live(work.from.connectionId, work.from.path);
       const to = await live(work.connectionId, work.path);
-      return { kind: 'move', from, to, policy, keepCounters, children, mappings, review };
+      return { kind: 'move', from, to, policy, keepCounters, children, mappings, ...reviewed };
     }
     case 'delete':
       return { kind: 'delete', at: await live(work.connectionId, work.path) };

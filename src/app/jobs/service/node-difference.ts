@@ -58,7 +58,8 @@ export async function readZnodeFromBothJobSides(
   const [nodeA, nodeB] = await Promise.all([readSide(deps, a, sourcePath, signal), readSide(deps, b, path, signal)]);
 
   const { work } = job;
-  const ids = work.kind === 'write' ? work.only?.find((each) => each.path === path)?.settings : undefined;
+  const ids =
+    work.kind === 'write' ? (work.parts ?? work.only)?.find((each) => each.path === path)?.settings : undefined;
   if (work.kind !== 'write' || ids === undefined || nodeA === null || nodeB === null) return { a: nodeA, b: nodeB };
 
   const roots = [work.from.kind === 'live' ? work.from.path : `/${work.from.below}`, work.path];

@@ -10,11 +10,7 @@ import { useConnectionsStore } from '../../connections/view/stores/connections.t
 import { describeConsistency } from './consistency-text.ts';
 import { isJobActive, type TransferJob } from './stores/jobs.ts';
 
-const { job } = defineProps<{
-  job: TransferJob;
-  /** Whether to show only the phrase for a status line. */
-  brief?: boolean | undefined;
-}>();
+const { job } = defineProps<{ job: TransferJob }>();
 const { t, tryTranslate, count } = useText();
 const { number } = useFormat();
 const connections = useConnectionsStore();
@@ -89,13 +85,8 @@ const skippedText = computed(() =>
 </script>
 
 <template>
-  <template v-if="brief"
-    ><span v-if="isConsistent">{{ t('jobs.job.consistentBoth') }}</span></template
-  >
   <div
-    v-else-if="
-      job.consistency || (hasReadSource && job.changed > 0) || isConsistent || skippedText || job.cautions?.length
-    "
+    v-if="job.consistency || (hasReadSource && job.changed > 0) || isConsistent || skippedText || job.cautions?.length"
     class="text-note"
   >
     <p v-if="job.consistency">

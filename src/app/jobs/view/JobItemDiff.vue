@@ -7,11 +7,29 @@ import { useJobsStore, type TransferZnodeDetails } from './stores/jobs.ts';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
+import type { SettingToReveal } from '../../values/view/editor/find-setting.ts';
+import type { ValueOrigin } from '../../values/view/use-decoded-values.ts';
 import { useRequest } from '../../shared/view/base/use-request.ts';
+
+interface ComparedSides {
+  readonly order: readonly ['a' | 'b', 'a' | 'b'];
+  readonly origins: readonly (ValueOrigin | undefined)[];
+  /** The path whose name decides what is masked. */
+  readonly path: string;
+  readonly showsCounters: boolean;
+}
 
 const NodeDiff = defineAsyncComponent(() => import('./NodeDiff.vue'));
 
-const { jobId, path, labelA, labelB, predict } = defineProps<{
+const {
+  jobId,
+  path,
+  labelA,
+  labelB,
+  predict,
+  compared = undefined,
+  setting = undefined,
+} = defineProps<{
   jobId: string;
   path: string | null;
   labelA: string;
@@ -19,6 +37,9 @@ const { jobId, path, labelA, labelB, predict } = defineProps<{
   /** Returns the right side of the diff, given the source and the target. The left side is the target. */
   predict?:
     ((a: TransferZnodeDetails | null, b: TransferZnodeDetails | null) => TransferZnodeDetails | null) | undefined;
+  /** Set instead for a comparison, whose sides are shown as they are. */
+  compared?: ComparedSides | undefined;
+  setting?: SettingToReveal | undefined;
 }>();
 const { t } = useText();
 const jobs = useJobsStore();
@@ -51,14 +72,17 @@ watch(
     <ErrorNote v-else-if="failure" :failure="failure" :title="t('jobs.compare.readFailed')" />
     <NodeDiff
       v-else-if="sides && sides.path === path"
-      :path="sides.path"
-      :a="sides.b"
-      :b="predict?.(sides.a, sides.b) ?? null"
-      :origins="[origin, origin]"
+      :path="compared?.path ?? sides.path"
+      :a="sides[compared?.order[0] ?? 'b']"
+      :b="compared ? sides[compared.order[1]] : (predict?.(sides.a, sides.b) ?? null)"
+      :origins="compared?.origins ?? [origin, origin]"
+      :shows-counters="compared?.showsCounters"
+      :setting="setting"
       :source-acl="predict && sides.a?.acl"
       :label-a="labelA"
       :label-b="labelB"
-    />
+      ><slot
+    /></NodeDiff>
     <LoadingIndicator v-else />
   </div>
 </template>

@@ -5,13 +5,15 @@
 import { computed } from 'vue';
 import { matchAcls, widensAccess } from '#core/model/acl-comparison.ts';
 import { formatAcl } from '#core/model/acl.ts';
+import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { isPropertiesName } from '#core/values/properties-text.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TransferZnodeDetails } from './stores/jobs.ts';
 import CustomFormatStatus from '../../values/view/CustomFormatStatus.vue';
 import { useDecodedValues, type ValueOrigin } from '../../values/view/use-decoded-values.ts';
-import DiffNotes from '../../values/view/DiffNotes.vue';
+import Button from '../../shared/view/components/base/Button.vue';
+import type { SettingToReveal } from '../../values/view/editor/find-setting.ts';
 import { useValueDiff } from '../../values/view/use-value-diff.ts';
 import DiffFrame from '../../values/view/DiffFrame.vue';
 import { isSecretZnode } from '../../values/view/hidden-secrets.ts';
@@ -24,6 +26,8 @@ const {
   labelB,
   sourceAcl,
   origins = undefined,
+  setting = undefined,
+  showsCounters,
 } = defineProps<{
   path: string;
   a: TransferZnodeDetails | null;
@@ -34,6 +38,8 @@ const {
   sourceAcl?: TransferZnodeDetails['acl'] | undefined;
   /** The znodes whose custom formats decode `a` and `b`. */
   origins?: readonly (ValueOrigin | undefined)[] | undefined;
+  setting?: SettingToReveal | undefined;
+  showsCounters?: boolean | undefined;
 }>();
 const { t } = useText();
 const { bytes, milliseconds } = useFormat();
@@ -49,6 +55,13 @@ const diff = useValueDiff(
     ),
 );
 
+const { present: hasSecrets, hidden: hidesSecrets, revealed } = diff.secrets;
+
+const secretsLabel = computed(() => {
+  if (!hidesSecrets.value) return 'value.secrets.hide';
+  return diff.hasChangedSecret.value ? 'jobs.compare.showChangedSecrets' : 'value.secrets.show';
+});
+
 function formatSideLabel(label: string, node: TransferZnodeDetails | null, at: 0 | 1): string {
   if (node === null) return `${label}${t('common.colon')}${t('jobs.compare.absent')}`;
   const { data, ttlMs, stat } = node;
@@ -59,6 +72,7 @@ function formatSideLabel(label: string, node: TransferZnodeDetails | null, at: 0
     ttlMs === null ? kind : `${kind} ${milliseconds(ttlMs)}`,
     size,
     ...(stat === null ? [] : [t('jobs.compare.version', { version: stat.version })]),
+    ...(stat !== null && showsCounters ? [t('jobs.compare.counter', { counter: getSequenceCounter(stat) })] : []),
     custom.sides.value[at]?.label,
     diff.difference.value.sides[at].chain,
   ];
@@ -89,13 +103,19 @@ const omittedAcl = computed(() =>
 <template>
   <div class="sides">
     <CustomFormatStatus v-if="custom.status.value" v-bind="custom.status.value" />
-    <DiffNotes :diff="diff" />
+    <p v-if="diff.remark.value" class="text-note">{{ diff.remark.value }}</p>
     <DiffFrame
       :class="{ filled: diff.difference.value.texts.some(Boolean) }"
       :diff="diff"
       :before-label="labels.a"
       :after-label="labels.b"
-    />
+      :setting="setting"
+    >
+      <Button v-if="hasSecrets" size="small" variant="ghost" @click="revealed = hidesSecrets">{{
+        t(secretsLabel)
+      }}</Button>
+      <slot />
+    </DiffFrame>
     <div v-if="showsAcls" class="acls" :class="{ differ: acls.a !== acls.b }">
       <p class="caption">{{ t('jobs.compare.acl') }}</p>
       <pre class="mono">{{ acls.a }}</pre>
@@ -127,7 +147,7 @@ const omittedAcl = computed(() =>
 
 .filled {
   flex: 1;
-  min-height: 120px;
+  min-height: 100px;
 }
 
 .caption {

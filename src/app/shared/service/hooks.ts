@@ -1,7 +1,9 @@
 /** The points in the app's life cycle at which features can run their own code. */
 
+import type { IgnoredField } from '#core/model/ignored-fields.ts';
 import type { ZnodeUsageInspectorFactory } from '#core/transfer/cleanup/deletion-spec.ts';
 import type { RedactionRules } from '#core/transfer/redaction/rules.ts';
+import type { SubtreePair } from '../../compare/contract/expected-differences.ts';
 import type { ConnectionProfile } from '../../connections/contract/connections.ts';
 
 /** When a shutdown task runs, relative to the closing of the connections. The tasks of one phase run concurrently. */
@@ -15,6 +17,11 @@ export class AppLifecycleHooks {
   findBackupArchive: (profileId: string) => Promise<string | null> = () => Promise.resolve(null);
   /** Returns which znodes a redacted export treats as secrets besides the masked ones. The lenses feature sets it. */
   loadRedactionRules: () => Promise<RedactionRules> = () => Promise.resolve({ isSecretZnode: () => false });
+  /** Returns the marks that apply between two subtrees, relative to them. The service that stores them sets it. */
+  listMarks: (pair: SubtreePair) => Promise<IgnoredField[]> = () => Promise.resolve([]);
+  /** Returns a test of whether a custom format decodes a znode. The service that stores the formats sets it. */
+  loadCustomFormatTest: () => Promise<(profileId: string, path: string) => boolean> = () =>
+    Promise.resolve(() => false);
   readonly #beforeConnect: BeforeConnectHook[] = [];
   readonly #shutdownTasks: { readonly phase: ShutdownPhase; readonly run: () => Promise<void> }[] = [];
   #firstRun: FirstRunHook | null = null;

@@ -7,11 +7,13 @@ import { customFormatMessages } from '#core/messages/custom-formats.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { ProfilesService } from '../../connections/service/profiles/profiles-service.ts';
 import type { CommandHandlersFor, ServiceEventEmitFn } from '../../shared/service/context.ts';
+import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import { openStoredDocument } from '../../shared/service/shell/documents.ts';
 import type { UserNotificationService } from '../../shared/service/shell/notices.ts';
 import { createRandomId } from '../../shared/service/util/ids.ts';
 import type { CustomFormat, customFormatCommands } from '../contract/custom-formats.ts';
+import { findFormatForPath } from '../core/custom-formats.ts';
 import {
   decodeWithFormat,
   encodeWithFormat,
@@ -26,6 +28,7 @@ interface FormatDeps {
   readonly notices: UserNotificationService;
   readonly profiles: ProfilesService;
   readonly emit: ServiceEventEmitFn;
+  readonly hooks: AppLifecycleHooks;
 }
 
 async function decodeToText(context: FormatContext, data: Uint8Array): Promise<{ text: string }> {
@@ -33,7 +36,7 @@ async function decodeToText(context: FormatContext, data: Uint8Array): Promise<{
 }
 
 export function createCustomFormatHandlers(deps: FormatDeps): CommandHandlersFor<keyof typeof customFormatCommands> {
-  const { ports, notices, profiles, emit } = deps;
+  const { ports, notices, profiles, emit, hooks } = deps;
   const runFilter = getFilterRunner(ports);
   const document = openStoredDocument(ports.openStore(FORMATS_STORE), notices, FORMATS_DOCUMENT);
   const canDefine = ports.app.host === 'electron';
@@ -60,6 +63,11 @@ export function createCustomFormatHandlers(deps: FormatDeps): CommandHandlersFor
         ports.logger.log('warn', getErrorMessage(error)),
       );
   });
+
+  hooks.loadCustomFormatTest = async () => {
+    const { formats } = await document.get();
+    return (profileId, path) => findFormatForPath(formats, profileId, path) != null;
+  };
 
   return {
     // For the file of a newer release, `get` would claim that there are no formats. An empty update fails instead.

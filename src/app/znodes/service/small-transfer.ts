@@ -22,6 +22,7 @@ import { includesContainerOrTtlZnode } from '../../history/service/journal-recor
 import type { UndoJournal } from '../../history/service/journal.ts';
 import { isPlaceholderBeforeImage, readAclBeforeImage } from '../../history/service/read-before-image.ts';
 import type { CommandParams, CommandResult } from '../../shared/contract/contract.ts';
+import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
 import { MAX_INTERACTIVE_READS, readBeforeImages, type BeforeImages } from '../../writes/service/before-images.ts';
 import type { ChangeWriter } from '../../writes/service/change-writer.ts';
 import { MAX_TRANSACTION_BYTES } from '../../writes/core/transactions.ts';
@@ -43,6 +44,7 @@ export interface SmallTransferDeps {
   readonly writer: ChangeWriter;
   readonly journal: UndoJournal;
   readonly identityDeps: SessionIdentityLookupDeps;
+  readonly hooks: AppLifecycleHooks;
 }
 
 export interface SmallSubtrees {
@@ -177,6 +179,21 @@ async function inspectTransfer(
   return { nodes, fitsInOneTransaction: images !== null, hasConflict, warnings, images };
 }
 
+/** Only the review says which marked settings a transfer between two marked subtrees would write. */
+async function hasMarks(
+  hooks: AppLifecycleHooks,
+  profileId: string,
+  mappings: readonly PathMapping[],
+): Promise<boolean> {
+  const lists = mappings.map(({ from, to }) =>
+    hooks.listMarks([
+      { profileId, path: from },
+      { profileId, path: to },
+    ]),
+  );
+  return (await Promise.all(lists)).some((marks) => marks.length > 0);
+}
+
 /**
  * Makes the transfer if it needs no more confirmation than the user has given. It decides on the state that it writes,
  * so a warning that appears while the user reads the question still leads to the review.
@@ -184,7 +201,7 @@ async function inspectTransfer(
  * @throws KeeperError NoNode or NoAuth. Also BadVersion or NotEmpty if a moved subtree changed in the meantime.
  */
 export async function transferIfSmall(
-  { writer, journal, identityDeps }: SmallTransferDeps,
+  { writer, journal, identityDeps, hooks }: SmallTransferDeps,
   connection: ActiveEnsembleConnection,
   { kind, mappings, sourceConnectionId, isDragged, confirmedNodes }: CommandParams<'node.transfer'>,
   signal: CancelSignal,
@@ -192,6 +209,7 @@ export async function transferIfSmall(
   const isProduction = connection.profile.environment === 'production';
   const circumstances = { kind, isDragged, isProduction, isOtherConnection: sourceConnectionId !== connection.id };
   if (chooseTransferConfirmation(circumstances) === 'review') return { kind: 'review' };
+  if (await hasMarks(hooks, connection.profile.id, mappings)) return { kind: 'review' };
 
   const identities = getSessionIdentities(identityDeps, connection);
   // The error of a cancelled read says that it was sent, which would be mistaken for the write.

@@ -20,12 +20,13 @@ import { asNodeRecord, isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippe
 import { excludeStrayFiles } from '../stray-files.ts';
 import type { ValueComparer } from '../values/ports.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
+import { listZnodeVersions } from '../write/before-images.ts';
 import { toSkippedNodeResult } from './report-skipped.ts';
 import { adaptEntriesToTargetStorage } from './write-subtree.ts';
 
 export async function runCompareJob(
   run: TransferJobRun,
-  { a, b, counters = false, compareValues }: Extract<JobSpec, { kind: 'compare' }>,
+  { a, b, counters = false, compareValues, listsVersions }: Extract<JobSpec, { kind: 'compare' }>,
 ): Promise<void> {
   const { acl, ephemerals } = run.options;
   const options = { data: true, acl, ephemerals, needsRoot: true };
@@ -86,7 +87,10 @@ export async function runCompareJob(
         compared = await describeValues(run, implied, compared, valueRules);
 
       counterRules.differing.visit(pair.path);
-      const item = compared && compareCounters(run, pair, compared, counterRules);
+      let item = compared && compareCounters(run, pair, compared, counterRules);
+      if (listsVersions && item && item.action !== 'same')
+        item = { ...item, versions: listZnodeVersions(asNodeRecord(pair.a), asNodeRecord(pair.b)) };
+
       if (item === null) run.report.count('leave', 'below');
       else run.report.add(item, item.action === 'leave');
       if (item?.ignored && item.action === 'same' && item.warnings === undefined) run.report.ignored++;

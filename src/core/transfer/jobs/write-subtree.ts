@@ -35,6 +35,7 @@ import type { DifferenceRecorder, PlannedDifferences } from '../write/planned-di
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import type { PrivateValueIndex } from '../write/private-values.ts';
 import { describeWritesForReview, limitToReviewedWrites, measureWrites } from '../write/review.ts';
+import type { ReviewedValues } from '../write/reviewed-values.ts';
 import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 import { guardTableVersions } from '../write/table-versions.ts';
 import { guardUnreadableTargets } from '../write/unreadable-targets.ts';
@@ -64,6 +65,7 @@ export interface WriteSubtreeOptions extends WriteOptions {
   readonly privateValues: PrivateValueIndex | null;
   readonly partialCopies?: PartialCopies | undefined;
   readonly valueChecks: ValueChecks | null;
+  readonly reviewedValues?: ReviewedValues | undefined;
   readonly mode: WriteMode;
   /** Set if the pass must not widen access. See `WideningGuard`. */
   readonly readSourceParentLimit?: ((path: string) => Promise<number>) | undefined;
@@ -219,6 +221,7 @@ async function createStrategy(
   else if (mode.kind === 'reviewed')
     strategy = limitToReviewedWrites(strategy, tokenRules, mode.selection, rules.isOwnChange);
 
+  strategy = options.reviewedValues?.adapt(strategy) ?? strategy;
   strategy = options.valueChecks?.adapt(strategy, raise) ?? strategy;
   strategy = guardUnstatedAcls(strategy, options.privateValues, session, raise);
   if (run.options.dryRun && policy !== 'skip') strategy = guardUnreadableTargets(strategy, raise);
@@ -252,7 +255,8 @@ function readPairs(
       ? pairWithWholeTarget(run, entries, options, { after, within, acl })
       : new DestinationZnodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
   const marked = markOmittedZnodes(observe(pairs), 'a', incompleteParents);
-  return options.partialCopies?.replaceSources(marked) ?? marked;
+  const wanted = options.partialCopies?.replaceSources(marked) ?? marked;
+  return options.reviewedValues?.observe(wanted) ?? wanted;
 }
 
 /**

@@ -38,6 +38,7 @@ import { createPartialCopies } from '../write/partial-copies.ts';
 import { DifferenceRecorder, type PlannedDifferences } from '../write/planned-differences.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { PrivateValueIndex } from '../write/private-values.ts';
+import { ReviewedValues } from '../write/reviewed-values.ts';
 import type { NodeWriteStrategy } from '../write/strategy.ts';
 import { guardSecrets, guardSyntax, ValueChecks } from '../write/value-guards.ts';
 import { readSourceParentLimit } from './source-parent.ts';
@@ -189,6 +190,7 @@ async function prepareCopy(
     privateValues,
     valueChecks: createValueChecks(spec, opened),
     partialCopies: createPartialCopies(run, spec, opened),
+    reviewedValues: spec.compareValues && new ReviewedValues(spec, run.control.slicer),
     ...(adaptStrategy && { adaptStrategy }),
   };
   return { ...source, spec, checkpoint, options, counters, targetNodes };

@@ -2,11 +2,12 @@
 
 import { sliceText } from '../../base/slice-text.ts';
 import { IgnoredFieldMatcher } from '../../model/ignored-fields.ts';
-import type { ListedSetting, SettingTexts } from '../../model/value-details.ts';
+import type { ListedSetting, SettingTexts, ValueDetails } from '../../model/value-details.ts';
 import { listLines } from './list-lines.ts';
 import { listSettings } from './list-settings.ts';
+import { findMarkedSettings, findMarksInValues } from './marked-changes.ts';
 import { toMaskedZnode } from './masked-znode.ts';
-import type { PatchRequest, ValueComparer } from './ports.ts';
+import type { ComparedValues, PatchRequest, ValueComparer } from './ports.ts';
 
 /** A znode beyond one of these limits is listed as one row. */
 export const MAX_LISTED_SETTINGS = 50_000;
@@ -32,21 +33,40 @@ const toRow = ({ unmasked, ...setting }: ListedSetting): ListedSetting => ({
   ...(unmasked && { unmasked: shortenTexts(unmasked) }),
 });
 
-/** Creates the comparer of one job in the window. */
-export function createRowComparer(): ValueComparer {
+export interface MarkRules {
+  readonly marks: IgnoredFieldMatcher;
+  /** Whether a custom format decodes the znode at one of these paths, so that its stored text says nothing. */
+  readonly hasCustomFormat: (absolutePaths: readonly string[]) => boolean;
+}
+
+function findMarked({ path, absolutePaths, a, b }: ComparedValues, { settings }: ValueDetails, rules: MarkRules) {
+  const marks = rules.marks.listAll(path);
+  if (marks.length === 0) return [];
+
+  const isOpaque = rules.hasCustomFormat(absolutePaths);
+  return settings === undefined || isOpaque
+    ? findMarksInValues(marks, [a?.data, b?.data], isOpaque)
+    : findMarkedSettings(marks, settings);
+}
+
+/** Creates the comparer of one job in the window. With `rules`, it also reports the marked settings that differ. */
+export function createRowComparer(rules?: MarkRules): ValueComparer {
   let room = MAX_LISTED_SETTINGS;
 
-  return function* compareForRows(values) {
-    const { a, b } = values;
-    if (a === null || b === null) return {};
-
-    const znode = toMaskedZnode(values);
-    const details = yield* listSettings(a.data, b.data, znode);
+  function toRows(details: ValueDetails): ValueDetails {
     if (details.settings === undefined) return details;
     if (details.settings.length > Math.min(room, MAX_LISTED_SETTINGS_OF_ZNODE)) return { wholeValueReason: 'tooMany' };
 
     room -= details.settings.length;
     return { ...details, settings: details.settings.map(toRow) };
+  }
+
+  return function* compareForRows(values) {
+    const { a, b } = values;
+    const details = a === null || b === null ? {} : yield* listSettings(a.data, b.data, toMaskedZnode(values));
+
+    const marked = rules === undefined ? [] : findMarked(values, details, rules);
+    return marked.length === 0 ? toRows(details) : { ...toRows(details), marked };
   };
 }
 

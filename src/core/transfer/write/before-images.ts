@@ -89,5 +89,11 @@ export function getZnodeVersionKey({ stat }: NodeRecord): string {
   return stat === null ? '' : getStatVersionKey(stat);
 }
 
+/** Identifies the states in which a comparison or a review has seen a znode on its two sides. */
+export const listZnodeVersions = (a: NodeRecord | null, b: NodeRecord | null) => ({
+  a: a === null ? '' : getZnodeVersionKey(a),
+  b: b === null ? '' : getZnodeVersionKey(b),
+});
+
 export const getStatVersionKey = ({ czxid, version, aversion }: Stat): string =>
   `${formatHexId(czxid)}:${version}:${aversion}`;

@@ -37,10 +37,11 @@ interface PartialCopyDeps {
 /** Returns undefined if the job copies only whole znodes. @throws UsageError InvalidParams if it has no review. */
 export function createPartialCopies(
   run: TransferJobRun,
-  spec: Pick<Extract<JobSpec, { kind: 'write' }>, 'from' | 'to' | 'only' | 'review' | 'copySettings'>,
+  spec: Pick<Extract<JobSpec, { kind: 'write' }>, 'from' | 'to' | 'only' | 'parts' | 'review' | 'copySettings'>,
   { source }: OpenedSubtree,
 ): PartialCopies | undefined {
-  const { only, review, copySettings } = spec;
+  const { review, copySettings } = spec;
+  const only = spec.parts ?? spec.only;
   if (!only?.some(isPartialSelection)) return undefined;
   // Without a review, a conflicting write would be repeated with data that was derived from the older value.
   if (review === undefined || copySettings === undefined)

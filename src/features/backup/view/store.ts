@@ -5,7 +5,7 @@ import { reactive, shallowRef } from 'vue';
 import type { CommandName, CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
 import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
-import { fileOpenedListeners } from '#app/sources/view/stores/source-events.ts';
+import { backupOrigins, fileOpenedListeners } from '#app/sources/view/stores/source-events.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import type { BackupTask, RestorePreviewRequest } from '../contract.ts';
 
@@ -67,6 +67,7 @@ export const useBackupStore = defineStore('backup', () => {
     await getBackend().call('dataDir.move', { connectionId, target }, { signal });
     const from = connections.byId.get(fromId);
     if (from === undefined || from.source !== undefined) return workbench.openNode(connectionId, '/');
+    backupOrigins.set(connectionId, from.profileId);
     for (const listener of fileOpenedListeners.items) listener(opened, from);
     workbench.showOnRight(connectionId);
   }

@@ -3,6 +3,7 @@
 import { getParentPath } from '#core/model/znode-path.ts';
 import { getSourceCapabilities, useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { TransferJobSpec } from '#app/jobs/view/stores/jobs.ts';
+import { backupOrigins } from '#app/sources/view/stores/source-events.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { getDefaultTransferTargetPath, type TransferFormKind } from './transfer-form.ts';
 
@@ -35,25 +36,25 @@ export function useDefaultTransferDestination({
   const workbench = useWorkbenchStore();
   const sourceConnection = connections.byId.get(connectionId);
   const isFile = sourceConnection?.source !== undefined;
-  const otherWritableConnections = connections.list.filter(
+  const others = connections.list.filter(
     (state) => state.connectionId !== connectionId && getSourceCapabilities(state).write,
   );
-  const besideId = workbench.visibleIds.find(
-    (id) => id !== connectionId && connections.byId.get(id)?.source === undefined,
-  );
-  /**
-   * The connection to suggest as the destination, or undefined to suggest the source connection. If the source is an
-   * opened file, an ensemble is suggested, preferably a writable one. For a comparison, the ensemble in the other editor group
-   * is suggested, or else another open one.
-   */
-  const preferredId = isFile
-    ? ((otherWritableConnections.find((state) => !state.readOnly) ?? otherWritableConnections[0])?.connectionId ?? '')
-    : kind === 'compare'
-      ? (besideId ?? otherWritableConnections[0]?.connectionId)
-      : undefined;
+  const connected = others.filter((state) => connections.liveSessions.has(state.connectionId));
+
+  /** Returns the connection to suggest, or undefined for the source's own. */
+  function suggestConnection(): string | undefined {
+    if (isFile) {
+      const own = others.find(({ profileId }) => profileId === backupOrigins.get(connectionId));
+      return (own ?? connected.find(({ readOnly }) => !readOnly) ?? connected[0] ?? others[0])?.connectionId ?? '';
+    }
+    if (kind !== 'compare') return undefined;
+
+    const beside = connected.find((state) => workbench.visibleIds.includes(state.connectionId));
+    return (beside ?? connected[0])?.connectionId;
+  }
 
   return {
-    id: preferredId ?? connectionId,
+    id: suggestConnection() ?? connectionId,
     getDefaultPath(id) {
       // If the source is a file, the default destination is the path from which the data was exported.
       if (isFile) return `${sourceConnection.chroot}${path === '/' ? '' : path}` || '/';

@@ -16,7 +16,7 @@ import CreateParentButton from './CreateParentButton.vue';
 import type { ReviewRow } from './review-selection.ts';
 import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
 import { isFromSnapshot } from './review-text.ts';
-import type { FinishedPreview } from './use-review-preview.ts';
+import type { FinishedPreview } from './use-selection-plan.ts';
 
 const MAX_WARNING_PATHS = 3;
 const WHOLE_JOB_WARNINGS = [
@@ -35,8 +35,8 @@ const { t, count, translateBackend } = useText();
 
 const reasonKey = computed(() => preview.job.failure?.reason?.key);
 const needsCounterChoice = computed(() => preview.job.failure?.code === 'TooManyCounterSteps');
-/** The status line reports what could not be compared. */
-const WRITE_WARNINGS = HAZARD_KINDS.filter((kind) => !isUncomparedKind(kind));
+/** The status line reports what could not be compared, and the notes on the selection name the marked settings. */
+const WRITE_WARNINGS = HAZARD_KINDS.filter((kind) => !isUncomparedKind(kind) && kind !== 'changesMarked');
 const warnings = computed((): readonly JobWarning[] => {
   // The notice about a snapshot's origin already reports its unreadable znodes.
   const kinds = WRITE_WARNINGS.filter((kind) => kind !== 'lacksUnreadable' || !isFromSnapshot(preview.work));

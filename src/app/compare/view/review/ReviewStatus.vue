@@ -1,24 +1,17 @@
 <script setup lang="ts">
-/** The status line of a review: the source's consistency, the counts, and whether the job is atomic and undoable. */
+/** The status line of a review: the source's consistency, and the counts. No tick changes it, so it moves no row. */
 import { computed, ref, watch } from 'vue';
-import type { AtomicityObstacle } from '#core/model/atomicity.ts';
 import { describeHazard } from '#core/model/hazard-refusal.ts';
-import { limitsUndo } from '#core/model/hazards.ts';
 import { countUncompared, isUncomparedKind } from '#core/model/job-warnings.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
 import { countWrittenNodes, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import type { ReviewRow } from './review-selection.ts';
 import { isUncomparedRow } from './review-text.ts';
-import type { FinishedPreview } from './use-review-preview.ts';
+import type { ReviewListing } from './use-review-preview.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 
-const { preview, selectedRows } = defineProps<{
-  preview: FinishedPreview;
-  selectedRows: readonly ReviewRow[];
-  obstacle: AtomicityObstacle | null;
-}>();
+const { preview } = defineProps<{ preview: ReviewListing }>();
 const { t, count, translateBackend } = useText();
 const jobs = useJobsStore();
 const { result: info, load, clear } = useRequest<ExportFileSummary>();
@@ -58,20 +51,6 @@ const skipped = computed(
   () => preview.job.counts.leave + preview.job.counts.fail - ephemerals.value - uncompared.value,
 );
 const omitsExtra = computed(() => preview.work.kind === 'write' && !preview.work.removeExtra);
-const hidesModes = computed(() => {
-  const { kind, from } = preview.work;
-  // The keys of a configuration file have no create mode to lose.
-  return (
-    kind !== 'move' &&
-    !(from.kind === 'file' && from.config) &&
-    selectedRows.some(({ review }) => review?.isModeUnknown)
-  );
-});
-const isUndoable = computed(
-  () =>
-    preview.job.warnings?.some(({ kind }) => kind === 'undoLimit') !== true &&
-    selectedRows.every(({ warnings = [] }) => !warnings.some(limitsUndo)),
-);
 </script>
 
 <template>
@@ -95,15 +74,8 @@ const isUndoable = computed(
   </span>
   <span v-if="skipped > 0">{{ count('jobReview.skipped', skipped) }}</span>
   <span v-if="ephemerals > 0">{{ count('jobReview.ephemerals', ephemerals) }}</span>
-  <span v-if="hidesModes" :title="t('jobReview.modeUnknown')">{{ t('jobReview.createsPersistent') }}</span>
   <span v-if="omitsExtra">{{ t('jobReview.extraOmitted') }}</span>
   <span v-if="!preview.work.acl">{{ t('jobReview.aclsOmitted') }}</span>
-  <template v-if="selectedRows.length > 0">
-    <span>{{ t(`jobReview.atomicity.${obstacle ?? 'atomic'}`) }}</span>
-    <span :class="{ 'text-warning': !isUndoable }">{{
-      t(isUndoable ? 'jobReview.undoable' : 'jobReview.partlyUndoable')
-    }}</span>
-  </template>
   <span v-for="text in showsDetails ? uncomparedDetails : []" :key="text" class="reason selectable break-anywhere">{{
     text
   }}</span>

@@ -5,92 +5,83 @@
  */
 import { CircleCheck, CircleHelp, RefreshCw, SlidersHorizontal } from '@lucide/vue';
 import { until } from '@vueuse/core';
-import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import { countUncompared } from '#core/model/job-warnings.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
-import AllowWritesButton from '#app/connections/view/AllowWritesButton.vue';
 import { formatTransferSide } from '#app/jobs/view/job-display.ts';
 import type { ReviewableJobSpec, TransferZnodeDetails } from '#app/jobs/contract/jobs.ts';
 import JobItemDiff from '#app/jobs/view/JobItemDiff.vue';
 import JobProgress from '#app/jobs/view/JobProgress.vue';
 import Button from '#app/shared/view/components/base/Button.vue';
-import ConfirmDialog from '#app/shared/view/components/base/ConfirmDialog.vue';
 import ConnectionBadge from '#app/connections/view/ConnectionBadge.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
-import ListWithDiff from '#app/shared/view/components/patterns/ListWithDiff.vue';
-import { getVirtualTablePx } from '#app/shared/view/components/patterns/table-rows.ts';
-import { reviewNoticeSlot, reviewSourceSlot } from './extensions.ts';
+import FilterField from '#app/shared/view/components/patterns/FilterField.vue';
+import type { CompareRow } from '../compare-rows.ts';
+import { toRevealedSetting } from '../difference-text.ts';
+import DifferenceView from '../DifferenceView.vue';
+import { heldReviews, reviewNoticeSlot, reviewSourceSlot } from './extensions.ts';
+import { listReviewColumns } from './review-columns.ts';
 import { listReviewOptions } from './review-options.ts';
 import { isSelectable, predictZnode } from './review-selection.ts';
-import {
-  formatApplyLabel,
-  formatReviewTitle,
-  formatSourceSideLabel,
-  getReviewKind,
-  isUncomparedRow,
-} from './review-text.ts';
-import ReviewNotes from './ReviewNotes.vue';
+import { formatReviewTitle, formatSourceSideLabel, getReviewKind, isUncomparedRow } from './review-text.ts';
+import ReviewFooter from './ReviewFooter.vue';
 import ReviewStatus from './ReviewStatus.vue';
-import ReviewTable from './ReviewTable.vue';
 import { useReviewsStore, type ReviewRequest } from '#app/jobs/view/stores/reviews.ts';
 import { useReviewApply } from './use-review-apply.ts';
 import { useReviewPreview } from './use-review-preview.ts';
-import TypedConfirmation from '#app/shared/view/components/base/TypedConfirmation.vue';
+
+const MIN_ROWS_FOR_FILTER = 8;
 
 const { subject, request } = defineProps<{ subject: string; request: ReviewRequest }>();
 const { t } = useText();
 const reviews = useReviewsStore();
 const work = computed(() => request.work);
 const state = useReviewPreview(() => work.value);
-const { preview, runningJob, isLoading, selected } = state;
-const applying = useReviewApply(subject, () => request, state);
-const { rows: selectedRows, typedName, confirmation, readOnlySide, counts, busy, deletion, isConfirming } = applying;
-const frame = useTemplateRef<HTMLElement>('frame');
-const active = ref<number>(0);
-
-const kind = computed(() => getReviewKind(work.value));
-const { unlock } = applying;
-const applyLabel = computed(() => {
-  const label = formatApplyLabel(kind.value, counts.value);
-  return unlock.value?.extendLabel(label) ?? label;
+const { listing, list, sides, planning, runningJob, isLoading } = state;
+const { pathFilter } = list;
+const applying = useReviewApply({
+  ...state,
+  request: () => request,
+  isReady: () => state.isReady() && !heldReviews.has(subject),
+  onStarted: () => reviews.close(subject),
 });
+const { rows: selectedRows, unlock, busy, isConfirming } = applying;
+const frame = useTemplateRef<HTMLElement>('frame');
+watch(work, () => (applying.failure.value = null));
+
 const slotProps = computed(() => ({ subject, work: work.value }));
 const change = (next: ReviewableJobSpec): void => reviews.update(subject, next);
 /** The rows of another source or other options are not shown while the new ones load. */
-const shown = computed(() => (preview.value?.work === work.value ? preview.value : null));
+const shown = computed(() => (listing.value?.work === work.value ? listing.value : null));
 const uncomparedRows = computed(() => shown.value?.rows.filter(isUncomparedRow).length ?? null);
-const activeRow = computed(() => shown.value?.shownRows[active.value]);
+const columns = computed(() => (shown.value ? listReviewColumns(shown.value, list, planning) : []));
 /** Whether an empty list proves that the target equals the source. */
 const isFullyCompared = computed(
   () => countUncompared(shown.value?.job.warnings) === 0 && (work.value.kind === 'move' || work.value.removeExtra),
 );
 
-const massDeletionText = computed(() => {
-  const lost = selectedRows.value.filter(({ warnings }) => warnings?.includes('notUndoable')).length;
-  return [
-    t('jobReview.massDeletion.text', { ...deletion.value, path: work.value.path }),
-    ...(lost > 0 ? [t('jobReview.massDeletion.notUndoable', { lost })] : []),
-  ].join(' ');
-});
-
-function predict(source: TransferZnodeDetails | null, target: TransferZnodeDetails | null) {
-  const row = activeRow.value;
-  return row !== undefined && isSelectable(row)
-    ? predictZnode(row, source, target)
-    : source && { ...source, stat: null };
+/** A znode of which only parts are selected has its own plan, through which the diff shows the result. */
+function getDiffProps({ path, item }: CompareRow, listingId: string) {
+  const planned = planning.byPath.value.get(path);
+  const row = planned ?? item;
+  return {
+    jobId: (planned && planning.plan.value?.job.jobId) ?? listingId,
+    path,
+    labelA: t('jobReview.now'),
+    labelB: formatSourceSideLabel(work.value, row, list.selected.value.has(path)),
+    predict: (source: TransferZnodeDetails | null, target: TransferZnodeDetails | null) =>
+      isSelectable(row) ? predictZnode(row, source, target) : source && { ...source, stat: null },
+  };
 }
 
 let isFirstResult = true;
-watch(preview, async (now) => {
+watch(listing, async (now) => {
   if (now === null) return;
-  active.value = Math.max(0, Math.min(active.value, now.shownRows.length - 1));
 
   // A file that covers only part of the target cannot show which znodes are extra, so the engine refuses to list them.
   const isExtraRefused = now.work.kind === 'write' && now.work.removeExtra && now.job.failure?.code === 'BadOptions';
@@ -147,90 +138,66 @@ function goBack(): void {
             <span class="mono truncate selectable">{{ formatZnodePath(formatTransferSide(work.from)) }}</span>
           </template>
         </div>
+        <FilterField
+          v-if="pathFilter || list.rows.value.length >= MIN_ROWS_FOR_FILTER"
+          v-model="pathFilter"
+          :label="t('compare.pathFilter')"
+        />
         <IconButton :icon="RefreshCw" :label="t('common.refresh')" :disabled="busy" @click="state.refresh" />
         <DropdownMenu :items="listReviewOptions(work, change)" align="end">
           <IconButton :icon="SlidersHorizontal" :label="t('jobReview.options.label')" :disabled="busy" />
         </DropdownMenu>
-        <Button v-if="request.goBack" :disabled="busy" @click="goBack">{{ t('jobReview.back') }}</Button>
-        <Button :disabled="busy" @click="reviews.close(subject)">{{ t('common.cancel') }}</Button>
-        <AllowWritesButton v-if="readOnlySide" :connection-id="readOnlySide.connectionId" />
-        <Button
-          :key="String(!unlock)"
-          class="apply"
-          :variant="confirmation || counts.deletions > 0 ? 'danger' : 'primary'"
-          :disabled="!applying.canApply.value"
-          :busy="busy"
-          @click="applying.apply()"
-          >{{ applyLabel }}</Button
-        >
       </template>
       <template #about>
-        <ReviewStatus
-          v-if="shown?.job.state === 'done' && !isLoading"
-          :preview="shown"
-          :selected-rows="selectedRows"
-          :obstacle="applying.obstacle.value"
-        />
+        <ReviewStatus v-if="shown?.job.state === 'done' && !isLoading" :preview="shown" />
       </template>
-      <div class="notes stack">
+      <div class="origin stack">
         <SlotOutlet :of="reviewNoticeSlot" :props="{ ...slotProps, uncomparedRows }" />
-        <ErrorNote v-if="applying.failure.value" :failure="applying.failure.value" />
-        <JobProgress v-if="runningJob && !shown" :job="runningJob" />
-        <ReviewNotes
-          v-if="shown"
-          :preview="shown"
-          :selected-rows="selectedRows"
-          @change="change"
-          @refresh="state.refresh"
-        />
-        <NoticeBar v-if="shown && unlock" :text="unlock.note" />
-        <NoticeBar v-if="shown && applying.isPartialMove.value" severity="warning" :text="t('jobReview.partialMove')" />
-        <TypedConfirmation
-          v-if="confirmation && shown?.job.state === 'done' && (shown.shownRows.length > 0 || applying.hasWork.value)"
-          v-model="typedName"
-          class="consent"
-          :of="confirmation"
-          @keydown.enter.prevent="unlock || applying.apply()"
-        />
       </div>
-      <ListWithDiff
-        v-if="shown && activeRow"
-        class="fills differences"
-        :list-px="getVirtualTablePx(shown.shownRows.length)"
-      >
-        <template #list>
-          <ReviewTable
-            v-model:active="active"
-            :preview="shown"
-            :selected="selected"
-            @check="(rows, isChecked) => busy || state.select(rows, isChecked)"
-          />
-        </template>
-        <template #diff>
-          <JobItemDiff
-            class="diff"
-            :predict="predict"
-            :job-id="shown.job.jobId"
-            :path="activeRow.path"
-            :label-a="t('jobReview.now')"
-            :label-b="formatSourceSideLabel(work, activeRow, selected.has(activeRow.path))"
-          />
-        </template>
-      </ListWithDiff>
-      <EmptyState
-        v-else-if="shown?.job.state === 'done'"
+      <DifferenceView
         class="fills"
-        :icon="isFullyCompared ? CircleCheck : CircleHelp"
-        :title="t(isFullyCompared ? 'jobReview.none' : 'compare.inconclusive')"
-      />
+        table-id="review"
+        :list="list"
+        :hides-rows="!shown"
+        :sides="sides"
+        :notes="columns"
+        :is-locked="busy"
+      >
+        <template #diff="{ row }">
+          <JobItemDiff
+            v-if="shown"
+            v-bind="getDiffProps(row, shown.job.jobId)"
+            :setting="toRevealedSetting(row, sides)"
+          />
+        </template>
+        <template #empty>
+          <JobProgress v-if="runningJob && !shown" :job="runningJob" />
+          <EmptyState v-else-if="shown?.shownRows.length" compact :title="t('common.noMatch')" />
+          <EmptyState
+            v-else-if="shown?.job.state === 'done'"
+            :icon="isFullyCompared ? CircleCheck : CircleHelp"
+            :title="t(isFullyCompared ? 'jobReview.none' : 'compare.inconclusive')"
+          />
+        </template>
+        <template #footer>
+          <ReviewFooter
+            :kind="getReviewKind(work)"
+            :preview="shown && state.preview.value"
+            :root="work.path"
+            :list="list"
+            :planning="planning"
+            :applying="applying"
+            @change="change"
+            @refresh="state.refresh"
+          >
+            <template #buttons>
+              <Button v-if="request.goBack" :disabled="busy" @click="goBack">{{ t('jobReview.back') }}</Button>
+              <Button :disabled="busy" @click="reviews.close(subject)">{{ t('common.cancel') }}</Button>
+            </template>
+          </ReviewFooter>
+        </template>
+      </DifferenceView>
     </ViewPage>
-    <ConfirmDialog
-      v-model:open="isConfirming"
-      :title="t('jobReview.massDeletion.title')"
-      :text="massDeletionText"
-      :confirm="applyLabel"
-      @confirm="applying.apply(true)"
-    />
   </div>
 </template>
 
@@ -268,26 +235,11 @@ function goBack(): void {
   width: 180px;
 }
 
-.notes:has(> *) {
+.origin:has(> *) {
   margin-bottom: var(--s-3);
-}
-
-.consent :deep(input) {
-  max-width: 320px;
-}
-
-.diff {
-  height: 100%;
-  overflow: auto;
 }
 
 .review :deep(.page > .fills) {
   flex: 1 0 200px;
-  height: auto;
-}
-
-.differences {
-  min-height: 320px;
-  margin-inline: calc(-1 * var(--s-6));
 }
 </style>

@@ -3,7 +3,7 @@
 import { findMultiObstacle, type AtomicityObstacle } from '#core/model/atomicity.ts';
 import { needsExplicitSelection } from '#core/model/hazards.ts';
 import { getRelativeParent } from '#core/model/relative-path.ts';
-import { setDifferencesChecked } from '../difference-selection.ts';
+import { dropIncomplete } from '../difference-selection.ts';
 import type { ReviewableJobSpec, TransferZnodeDetails, TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
 import { MAX_REVIEW_ROWS, type ReviewSelection } from '#app/jobs/contract/review.ts';
 
@@ -60,21 +60,6 @@ function createRiskTest(rows: readonly ReviewRow[]): (row: ReviewRow) => boolean
     );
 }
 
-/** Removes each create whose parent stays missing, and each deletion whose child stays. */
-function dropIncomplete(rows: readonly ReviewRow[], selected: Set<string>): Set<string> {
-  const actions = new Map(rows.map(({ path, action }) => [path, action]));
-  for (const { path, action } of rows) {
-    const parent = getRelativeParent(path);
-    if (action === 'create' && parent !== null && actions.get(parent) === 'create' && !selected.has(parent))
-      selected.delete(path);
-  }
-  for (const { path } of rows.toReversed()) {
-    const parent = getRelativeParent(path);
-    if (parent !== null && actions.get(parent) === 'remove' && !selected.has(path)) selected.delete(parent);
-  }
-  return selected;
-}
-
 export interface EarlierReview {
   readonly rows: readonly ReviewRow[];
   readonly selected: ReadonlySet<string>;
@@ -97,30 +82,10 @@ export function preselectRows(rows: readonly ReviewRow[], earlier: EarlierReview
   return dropIncomplete(rows, new Set(rows.filter(starts).map(({ path }) => path)));
 }
 
-/** Returns the rows that another client has changed since the user first saw the list. */
-export function findChangedRows(
-  rows: readonly ReviewRow[],
-  earlier: { readonly rows: readonly ReviewRow[]; readonly changed: ReadonlySet<string> },
-): Set<string> {
-  const tokens = new Map(earlier.rows.map(({ path, review }) => [path, review?.token]));
-  const hasChanged = ({ path, review }: ReviewRow): boolean =>
-    earlier.changed.has(path) || tokens.get(path) !== review?.token;
-  return new Set(rows.filter(hasChanged).map(({ path }) => path));
-}
-
-/** Selects or clears rows, together with the ancestors and descendants that depend on them. */
-export function setRowsSelected(
-  rows: readonly ReviewRow[],
-  selected: ReadonlySet<string>,
-  changed: readonly ReviewRow[],
-  isSelected: boolean,
-): Set<string> {
-  const next = setDifferencesChecked(rows.filter(isSelectable), selected, changed, isSelected);
-  const missing = new Set(rows.filter(({ action }) => action === 'create').map(({ path }) => path));
-  for (const { path } of isSelected ? changed.filter(isSelectable) : [])
-    for (let at = getRelativeParent(path); at !== null && missing.has(at) && !next.has(at); at = getRelativeParent(at))
-      next.add(at);
-  return dropIncomplete(rows, next);
+/** Returns the rows that are new, or whose write is not that of the earlier list. */
+export function findChangedRows(rows: readonly ReviewRow[], earlier: readonly ReviewRow[]): Set<string> {
+  const tokens = new Map(earlier.map(({ path, review }) => [path, review?.token]));
+  return new Set(rows.filter(({ path, review }) => tokens.get(path) !== review?.token).map(({ path }) => path));
 }
 
 export interface ReviewSettings {

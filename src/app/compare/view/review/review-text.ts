@@ -1,9 +1,12 @@
 /** Describes a review and its rows in the UI's language. */
 
-import { needsExplicitSelection } from '#core/model/hazards.ts';
-import { type ReviewableJobSpec, getTransferJobKind } from '#app/jobs/contract/jobs.ts';
+import { limitsUndo, needsExplicitSelection } from '#core/model/hazards.ts';
+import { type ReviewableJobSpec, type TransferJob, getTransferJobKind } from '#app/jobs/contract/jobs.ts';
 import { useZnodeJobResultFormatter } from '#app/jobs/view/use-znode-job-result-formatter.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
+import type { CompareRow } from '../compare-rows.ts';
+import type { ComparisonSide } from '../compare-sides.ts';
+import type { DifferenceRows } from '../use-difference-rows.ts';
 import { isSelectable, type ReviewRow } from './review-selection.ts';
 
 export type ReviewKind = 'putBack' | 'import' | 'copy' | 'move';
@@ -15,6 +18,21 @@ export const isFromSnapshot = ({ from }: ReviewableJobSpec): boolean =>
 
 export const formatReviewTitle = (work: ReviewableJobSpec, formatPath: (path: string) => string): string =>
   `${useText().t(`jobReview.titles.${getReviewKind(work)}`)} ${formatPath(work.path)}`;
+
+/** Returns the target and the source. As in the job's results, `a` is the source. */
+export function describeReviewSides(work: ReviewableJobSpec): [ComparisonSide, ComparisonSide] {
+  const { t } = useText();
+  const target = { kind: 'live', connectionId: work.connectionId, path: work.path } as const;
+  const sourceName = t(isFromSnapshot(work) ? 'jobReview.inSnapshot' : 'jobReview.inSource');
+  return [
+    { key: 'b', source: target, name: t('jobReview.now'), badgeId: undefined, isLabel: true },
+    { key: 'a', source: work.from, name: sourceName, badgeId: undefined, isLabel: true },
+  ];
+}
+
+export const isUndoable = (job: TransferJob, selectedRows: readonly ReviewRow[]): boolean =>
+  job.warnings?.some(({ kind }) => kind === 'undoLimit') !== true &&
+  selectedRows.every(({ warnings = [] }) => !warnings.some(limitsUndo));
 
 function getChangedPart({ differences }: ReviewRow): 'data' | 'acl' | 'both' | null {
   if (differences.includes('data')) return differences.includes('acl') ? 'both' : 'data';
@@ -31,7 +49,7 @@ export function describeRowDifference(row: ReviewRow, kind: ReviewKind): string 
   return useText().t(`jobReview.${kind === 'putBack' ? 'since' : 'differences'}.${difference}`);
 }
 
-export interface SettingCounts {
+interface SettingCounts {
   readonly copied: number;
   /** How many of the copied settings the target loses. */
   readonly removed: number;
@@ -45,7 +63,7 @@ function describeSettingsEffect(effect: 'data' | 'both', { copied, removed }: Se
 }
 
 /** @param settings Its counts are zero if the value is copied whole. */
-export function describeRowEffect(
+function describeZnodeEffect(
   row: ReviewRow,
   isSelected: boolean,
   hasChanged: boolean,
@@ -67,6 +85,61 @@ export function describeRowEffect(
       ? describeSettingsEffect(effect, settings)
       : t(`jobReview.effects.${effect}`);
   return notes === '' ? text : t('jobReview.effects.withNotes', { text, notes });
+}
+
+/** A setting's row in the review of a restore, an import, a copy or a move. */
+export function describeSettingDifference({ setting }: CompareRow, kind: ReviewKind): string {
+  const { t } = useText();
+  const group = kind === 'putBack' ? 'since' : 'differences';
+  if (setting?.b === null) return t(`jobReview.${group}.missing`);
+  if (setting?.a === null) return t(`jobReview.${group}.extra`);
+  return t(setting?.secretDiffers ? 'compare.secretDiffers' : 'compare.different');
+}
+
+export interface EffectContext {
+  readonly list: DifferenceRows;
+  /** The key of the source in the rows' settings. */
+  readonly source: 'a' | 'b';
+  /** The planned write of the row's znode. */
+  readonly planned: ReviewRow;
+  readonly hasChanged: boolean;
+}
+
+interface RowEffect {
+  readonly text: string;
+  readonly tone: '' | 'muted' | 'text-warning' | 'text-danger';
+}
+
+function describePartEffect(row: CompareRow, { list, source }: EffectContext): RowEffect {
+  const { t } = useText();
+  const isMarked = list.marked.value.has(row.id);
+  if (row.isDetail) return { text: '', tone: '' };
+  if (!list.checked.value.has(row.id))
+    return isMarked
+      ? { text: t('jobReview.effects.keepMarked'), tone: 'text-warning' }
+      : { text: t('jobReview.effects.keep'), tone: 'muted' };
+
+  if (isMarked) return { text: t('jobReview.effects.changeMarked'), tone: 'text-warning' };
+  if (row.setting?.[source] === null) return { text: t('jobReview.effects.removeSetting'), tone: 'text-warning' };
+  return { text: t(`jobReview.effects.${row.kind === 'other' ? 'acl' : 'copyPart'}`), tone: '' };
+}
+
+/** Says what applying the selection does to a row. */
+export function describeRowEffect(row: CompareRow, context: EffectContext): RowEffect {
+  if (row.kind !== 'znode') return describePartEffect(row, context);
+
+  const { list, source, planned, hasChanged } = context;
+  const leaves = list.selected.value.get(row.path);
+  const settings = leaves?.some(({ kind }) => kind === 'formatting')
+    ? []
+    : (leaves ?? []).flatMap((each) => each.setting ?? []);
+  const counts = { copied: settings.length, removed: settings.filter((setting) => setting[source] === null).length };
+  const text = describeZnodeEffect(planned, leaves !== undefined, hasChanged, counts);
+
+  if (planned.action === 'fail' || (planned.action === 'remove' && leaves)) return { text, tone: 'text-danger' };
+  if (leaves) return { text, tone: planned.warnings?.length || counts.removed > 0 ? 'text-warning' : '' };
+  const isRisky = isSelectable(planned) && (hasChanged || needsExplicitSelection(planned.warnings));
+  return { text, tone: isRisky ? 'text-warning' : 'muted' };
 }
 
 /** Names the right side of a row's diff. For a row that cannot be written, that is the source. */

@@ -1,6 +1,6 @@
 /** Decides whether the selection of a review may be applied, describes it, and starts its job. */
 
-import { computed, ref, watch } from 'vue';
+import { computed, onScopeDispose, ref, type Ref } from 'vue';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import {
@@ -12,11 +12,10 @@ import {
 import { useJobsStore, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
 import { useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-outcome-reporter.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
-import { heldReviews } from './extensions.ts';
 import { findAtomicityObstacle, isSelectable, planReviewedJob } from './review-selection.ts';
 import { getReviewKind } from './review-text.ts';
-import { useReviewsStore, type ReviewRequest } from '#app/jobs/view/stores/reviews.ts';
-import type { useReviewPreview } from './use-review-preview.ts';
+import type { ReviewRequest } from '#app/jobs/view/stores/reviews.ts';
+import type { FinishedPreview } from './use-selection-plan.ts';
 import { useTypedConfirmation } from '#app/shared/view/components/base/use-typed-confirmation.ts';
 import { isRestoreJobSpec } from '#app/jobs/view/job-display.ts';
 import { isUncomparedKind } from '#core/model/job-warnings.ts';
@@ -24,21 +23,29 @@ import { isUncomparedKind } from '#core/model/job-warnings.ts';
 /** The review stays open until an atomic job of at most this size ends, so that a refusal keeps the user's choices. */
 const MAX_NODES_TO_AWAIT = 2_000;
 
-type PreviewState = ReturnType<typeof useReviewPreview>;
-
-const copiesOnlySettings = (work: ReviewRequest['work']): boolean =>
-  work.kind === 'write' && work.only?.every(({ settings }) => settings !== undefined) === true;
+interface PreviewState {
+  /** It is null while there is nothing to write. */
+  readonly request: () => ReviewRequest | null;
+  readonly preview: Readonly<Ref<FinishedPreview | null>>;
+  /** The paths of the selected znodes. */
+  readonly selected: Readonly<Ref<ReadonlySet<string>>>;
+  /** Whether the preview is that of the current request and selection, and nothing holds it back. */
+  readonly isReady: () => boolean;
+  readonly copiesOnlySettings?: () => boolean;
+  readonly refresh: () => Promise<void>;
+  readonly onStarted: () => void;
+}
 
 /**
  * A restore or a copy of settings that only changes a few values is no riskier than Save all. All rows count, whether
  * selected or not, so that the field for the name does not appear under the pointer.
  */
-function changesFewValues({ preview }: PreviewState): boolean {
+function changesFewValues({ preview, copiesOnlySettings }: PreviewState): boolean {
   if (preview.value === null) return false;
   const { work, job, isCut, rows } = preview.value;
   const writes = rows.filter(isSelectable);
   return (
-    (isRestoreJobSpec(work) || copiesOnlySettings(work)) &&
+    (isRestoreJobSpec(work) || copiesOnlySettings?.() === true) &&
     !isCut &&
     !work.keepCounters &&
     (job.warnings ?? []).every(({ kind }) => isUncomparedKind(kind) || kind === 'lacksUnreadable') &&
@@ -57,10 +64,11 @@ function copiesOneLeaf({ preview }: PreviewState): boolean {
 }
 
 /** Checks the connections that a job writes to. A move also writes to its source. */
-function useWriteConsent(getRequest: () => ReviewRequest, state: PreviewState) {
+function useWriteConsent(state: PreviewState) {
   const connections = useConnectionsStore();
   const sides = computed(() => {
-    const { work } = getRequest();
+    const work = state.request()?.work;
+    if (work === undefined) return [];
     return work.kind === 'move' ? [work, work.from] : [work];
   });
   const confirmation = computed(() =>
@@ -69,31 +77,38 @@ function useWriteConsent(getRequest: () => ReviewRequest, state: PreviewState) {
       .find((each) => each !== undefined),
   );
   const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation.value);
-  const unlock = computed(() => getWriteUnlock(getRequest().work.connectionId));
+  const unlock = computed(() => sides.value[0] && getWriteUnlock(sides.value[0].connectionId));
   /** The button that applies allows writes only on the target. */
   const readOnlySide = computed(() =>
     sides.value.find(
       ({ connectionId }) =>
         connections.byId.get(connectionId)?.readOnly !== false &&
-        !(unlock.value && connectionId === getRequest().work.connectionId),
+        !(unlock.value && connectionId === sides.value[0]?.connectionId),
     ),
   );
   const isGiven = computed(() => readOnlySide.value === undefined && isConfirmed.value);
   return { typedName, confirmation, unlock, readOnlySide, isGiven };
 }
 
-function useSelectionSummary(getRequest: () => ReviewRequest, { preview, selected }: PreviewState) {
+function useSelectionSummary({ request, preview, selected }: PreviewState) {
   const connections = useConnectionsStore();
-  const rows = computed(() => preview.value?.rows.filter(({ path }) => selected.value.has(path)) ?? []);
+  const rows = computed(
+    () => preview.value?.rows.filter((row) => isSelectable(row) && selected.value.has(row.path)) ?? [],
+  );
   const settings = computed(() => {
-    const { work, nodesPerSecondMax = null } = getRequest();
+    const work = preview.value?.work;
+    if (work === undefined) return null;
+
+    const nodesPerSecondMax = request()?.nodesPerSecondMax ?? null;
     return { work, nodesPerSecondMax, juteMaxBuffer: connections.byId.get(work.connectionId)?.juteMaxBuffer ?? 0 };
   });
   const unlistedCreates = computed(() => preview.value?.unlistedCreates ?? 0);
-  const obstacle = computed(() =>
-    findAtomicityObstacle({ rows: rows.value, unlistedCreates: unlistedCreates.value }, settings.value),
+  const obstacle = computed(
+    () =>
+      settings.value &&
+      findAtomicityObstacle({ rows: rows.value, unlistedCreates: unlistedCreates.value }, settings.value),
   );
-  const isMove = computed(() => getRequest().work.kind === 'move');
+  const isMove = computed(() => request()?.work.kind === 'move');
   const counts = computed(() => {
     const job = preview.value?.job;
     const deletions = rows.value.filter(({ action }) => action === 'remove').length;
@@ -110,32 +125,29 @@ function useSelectionSummary(getRequest: () => ReviewRequest, { preview, selecte
   return { rows, settings, obstacle, counts, isPartialMove };
 }
 
-export function useReviewApply(subject: string, getRequest: () => ReviewRequest, state: PreviewState) {
+export type ReviewApply = ReturnType<typeof useReviewApply>;
+
+export function useReviewApply(state: PreviewState) {
   const connections = useConnectionsStore();
   const jobs = useJobsStore();
-  const reviews = useReviewsStore();
   const reportOutcome = useJobOutcomeReporter();
   const { busy, failure, attempt } = useRequest();
-  const consent = useWriteConsent(getRequest, state);
-  const summary = useSelectionSummary(getRequest, state);
-  const hasWork = computed(() => {
-    const preview = state.preview.value;
-    const isCurrent = preview?.work === getRequest().work && !state.isLoading.value && state.failure.value === null;
-    return isCurrent && preview.job.state === 'done' && Object.values(summary.counts.value).some((n) => n > 0);
-  });
+  const consent = useWriteConsent(state);
+  const summary = useSelectionSummary(state);
+  const hasWork = computed(
+    () => state.preview.value?.job.state === 'done' && Object.values(summary.counts.value).some((n) => n > 0),
+  );
   const canApply = computed(
-    () => hasWork.value && consent.isGiven.value && !heldReviews.has(subject) && !summary.isPartialMove.value,
+    () => hasWork.value && state.isReady() && consent.isGiven.value && !summary.isPartialMove.value,
   );
 
-  watch(
-    () => getRequest().work,
-    () => (failure.value = null),
-  );
+  let isOpen = true;
+  onScopeDispose(() => (isOpen = false));
 
   /** A job that is paused or cannot connect may never end. It continues in its tab, where it can be cancelled. */
   const canEndSoon = (job: TransferJob): boolean =>
     job.state === 'running' ||
-    (job.state === 'waiting' && connections.liveSessions.has(getRequest().work.connectionId));
+    (job.state === 'waiting' && 'connectionId' in job.work && connections.liveSessions.has(job.work.connectionId));
 
   const deletion = computed(() => ({
     deleted: summary.counts.value.deletions,
@@ -145,25 +157,27 @@ export function useReviewApply(subject: string, getRequest: () => ReviewRequest,
 
   async function apply(isConfirmed = false): Promise<void> {
     const preview = state.preview.value;
-    const isReady = !busy.value && canApply.value && preview !== null;
+    const settings = summary.settings.value;
+    const isReady = !busy.value && canApply.value && preview !== null && settings !== null;
     isConfirming.value = isReady && !isConfirmed && isMostOfTarget(deletion.value);
     if (!isReady || isConfirming.value) return;
-    const { onApplied } = getRequest();
-    const settings = summary.settings.value;
+
+    const onApplied = state.request()?.onApplied;
+    const selected = new Set(summary.rows.value.map(({ path }) => path));
     await attempt(async () => {
-      const { work, selection } = planReviewedJob(preview, state.selected.value, settings);
+      const { work, selection } = planReviewedJob(preview, selected, settings);
       await consent.unlock.value?.run();
       const started = await jobs.startWriteJob(work, preview.job.jobId, settings.nodesPerSecondMax, selection);
       const awaitsEnd = selection.atomic && preview.job.nodes <= MAX_NODES_TO_AWAIT;
       const job = awaitsEnd
         ? ((await jobs.waitForEnd(started.jobId, canEndSoon)) ?? started)
         : await waitForQuickJob(started);
-      if (job.failure?.code === 'NothingWritten' && reviews.bySubject.has(subject)) {
+      if (job.failure?.code === 'NothingWritten' && isOpen) {
         failure.value = job.failure;
         await Promise.all([jobs.control(job.jobId, 'forget'), state.refresh()]);
         return;
       }
-      reviews.close(subject);
+      state.onStarted();
       await reportOutcome(job, true);
       onApplied?.(job.jobId);
     });

@@ -1,86 +1,136 @@
-/** Runs the dry run of a review, loads its differences, and tracks which ones are selected. */
+/** Runs the dry run of a review, preselects its rows, and plans the znodes of which only parts are selected. */
 
-import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { comparePathsNaturally } from '#core/model/natural-order.ts';
-import { MAX_REVIEW_ROWS } from '#app/jobs/contract/review.ts';
-import { isJobActive, useJobsStore, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
-import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
-import {
-  findChangedRows,
-  listShownRows,
-  preselectRows,
-  setRowsSelected,
-  type ReviewList,
-  type ReviewRow,
-} from './review-selection.ts';
 import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
+import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
+import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
+import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
+import { listLeaves } from '../compare-rows.ts';
+import { planZnodeCopy, type TickChange } from '../row-selection.ts';
+import { useDifferenceRows, type DifferenceRows } from '../use-difference-rows.ts';
+import { findChangedRows, listShownRows, preselectRows, type ReviewRow } from './review-selection.ts';
+import { describeReviewSides } from './review-text.ts';
+import { runPreview, useSelectionPlan, type FinishedPreview } from './use-selection-plan.ts';
 
-const PAGE_SIZE = 1_000;
-
-export interface FinishedPreview extends ReviewList {
-  readonly job: TransferJob;
-  /** The request that was previewed. Only this one may be applied. */
-  readonly work: ReviewableJobSpec;
-  readonly isCut: boolean;
+export interface ReviewListing extends FinishedPreview {
   readonly shownRows: readonly ReviewRow[];
   /** The paths of the rows that a refresh has found altered, and has therefore cleared. */
   readonly changed: ReadonlySet<string>;
 }
 
-async function loadRows(job: TransferJob, signal: AbortSignal): Promise<ReviewList & { isCut: boolean }> {
-  const rows: ReviewRow[] = [];
-  let total = 1;
-  while (rows.length < Math.min(total, MAX_REVIEW_ROWS) && !signal.aborted) {
-    // A list that is cut must end where the job's `createsAfter` begins.
-    const page = await useJobsStore().items(job.jobId, null, rows.length, PAGE_SIZE, 'traversal');
-    rows.push(...page.items);
-    total = page.total;
+/** The rows leave out a marked setting by themselves, so the other settings of its znode can start selected. */
+const ignoreMarks = (row: ReviewRow): ReviewRow =>
+  row.review?.values?.marked ? { ...row, warnings: row.warnings?.filter((kind) => kind !== 'changesMarked') } : row;
+
+function useListing(getWork: () => ReviewableJobSpec) {
+  const listing = shallowRef<ReviewListing | null>(null);
+  const sides = computed(() => describeReviewSides(getWork()));
+  const list = useDifferenceRows({
+    items: () => listing.value?.shownRows ?? [],
+    sides: () => sides.value,
+    // A move deletes its source, so it must copy all of it.
+    keepsZnodesWhole: () => getWork().kind === 'move',
+  });
+  /** The IDs of the rows that were ever cleared. */
+  const cleared = new Set<string>();
+
+  function listUnclearedIds(path: string): string[] {
+    const znode = list.writable.value.get(path);
+    const ids = znode?.parts.length ? listLeaves(znode).map(({ id }) => id) : [];
+    return ids.some((id) => id !== path && cleared.has(id)) ? ids.filter((id) => !cleared.has(id)) : [path];
   }
-  const unlistedCreates = job.counts.create - rows.filter(({ action }) => action === 'create').length;
-  return { rows, unlistedCreates, isCut: rows.length < total };
+
+  function show(next: FinishedPreview): void {
+    const last = listing.value;
+    const isRefresh = last?.work === next.work && last.job.state === 'done';
+    const earlier = last && { rows: last.rows, selected: new Set(list.selected.value.keys()), cleared, isRefresh };
+    const paths = preselectRows(next.rows.map(ignoreMarks), earlier);
+
+    const altered = last ? findChangedRows(next.rows, last.rows) : new Set<string>();
+    const own = [...list.selected.value.values()]
+      .flat()
+      .filter(({ id, path }) => list.ticks.value.own.has(id) && !altered.has(path));
+    const changed = new Set(isRefresh ? [...last.changed, ...altered] : []);
+    for (const path of changed) cleared.add(path);
+
+    const shownRows = listShownRows(next.rows, next.work.kind).toSorted((a, b) =>
+      comparePathsNaturally(a.path, b.path),
+    );
+    listing.value = { ...next, shownRows, changed };
+    list.forgetMarked();
+    list.noteMarked(next.rows);
+    list.ticks.value = { ids: new Set([...paths].flatMap(listUnclearedIds)), own: new Set(own.map(({ id }) => id)) };
+  }
+
+  function check(change: TickChange): void {
+    const paths = new Set([...list.selected.value.keys(), ...change.rows.map(({ path }) => path)]);
+    list.check(change);
+
+    for (const path of [...paths, ...list.selected.value.keys()]) {
+      const znode = list.writable.value.get(path);
+      for (const { id } of znode ? listLeaves(znode) : []) cleared[list.checked.value.has(id) ? 'delete' : 'add'](id);
+      cleared[list.selected.value.has(path) ? 'delete' : 'add'](path);
+    }
+  }
+
+  return { listing, sides, list: { ...list, check }, show };
+}
+
+/** The listing is already the plan of whole znodes. Only those with some unchecked rows need a plan of their own. */
+function usePartialWrites(list: DifferenceRows, getListing: () => ReviewListing | null) {
+  const parts = computed(() =>
+    [...list.selected.value].flatMap(([path, leaves]) => {
+      const znode = list.writable.value.get(path);
+      return znode && leaves.length < listLeaves(znode).length ? planZnodeCopy(leaves) : [];
+    }),
+  );
+  const planning = useSelectionPlan({
+    list,
+    work() {
+      const work = getListing()?.work;
+      if (work?.kind !== 'write' || parts.value.length === 0) return null;
+      // A job with mappings ignores `only`.
+      const scope = work.mappings === undefined ? { only: parts.value } : { parts: parts.value };
+      return { ...work, ...scope, removeExtra: false, keepCounters: false };
+    },
+    listingId: () => getListing()?.job.jobId,
+    getShownVersions: ({ review }) => review?.versions,
+  });
+
+  /** The listing, with the rows and the job that the selection needs. */
+  const preview = computed((): FinishedPreview | null => {
+    const listing = getListing();
+    if (listing?.work.kind !== 'write' || parts.value.length === 0) return listing;
+
+    const paths = new Set(parts.value.map(({ path }) => path));
+    const rows = listing.rows.map((row) => {
+      if (!paths.has(row.path)) return row;
+      const unplanned = planning.isReady.value ? ({ ...row, action: 'leave', reason: 'changed' } as const) : row;
+      return planning.byPath.value.get(row.path) ?? unplanned;
+    });
+    return { ...listing, rows, work: { ...listing.work, parts: parts.value } };
+  });
+
+  return { planning, preview };
 }
 
 export function useReviewPreview(getWork: () => ReviewableJobSpec) {
   const jobs = useJobsStore();
+  const formats = useCustomFormatsStore();
   const onScreen = useIsOnScreen();
   const jobId = ref<string>('');
   const { busy: isLoading, failure, load } = useRequest();
-  const preview = shallowRef<FinishedPreview | null>(null);
-  const selected = shallowRef<ReadonlySet<string>>(new Set());
+  const { listing, sides, list, show } = useListing(getWork);
+  const { planning, preview } = usePartialWrites(list, () => listing.value);
   const runningJob = computed(() => (isLoading.value ? jobs.byId.get(jobId.value) : undefined));
-  const cleared = new Set<string>();
-
-  function cancel(id: string): void {
-    const job = jobs.byId.get(id);
-    if (job !== undefined && isJobActive(job)) void jobs.control(id, 'cancel').catch(() => undefined);
-  }
-
-  function show(next: Omit<FinishedPreview, 'shownRows' | 'changed'>): void {
-    const last = preview.value;
-    const isRefresh = last?.work === next.work && last.job.state === 'done';
-    selected.value = preselectRows(
-      next.rows,
-      last && { rows: last.rows, selected: selected.value, cleared, isRefresh },
-    );
-    const changed = isRefresh ? findChangedRows(next.rows, last) : new Set<string>();
-    for (const path of changed) cleared.add(path);
-    const shownRows = listShownRows(next.rows, next.work.kind).toSorted((a, b) =>
-      comparePathsNaturally(a.path, b.path),
-    );
-    preview.value = { ...next, shownRows, changed };
-  }
 
   async function refresh(): Promise<void> {
     const work = getWork();
-    cancel(jobId.value);
     await load(async (signal) => {
-      const started = await jobs.startReadJob(work, true);
-      if (signal.aborted) return cancel(started.jobId);
-      jobId.value = started.jobId;
-      const job = (await jobs.waitForEnd(started.jobId)) ?? started;
-      const list = await loadRows(job, signal);
-      if (!signal.aborted) show({ ...list, job, work });
+      const [next] = await Promise.all([runPreview(work, signal, (id) => (jobId.value = id)), formats.whenLoaded()]);
+      if (!signal.aborted) show(next);
     });
   }
 
@@ -90,14 +140,12 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
     () => onScreen.value && !isLoading.value && failure.value === null && !jobs.byId.has(jobId.value),
     (isEvicted) => void (isEvicted && refresh()),
   );
-  onBeforeUnmount(() => cancel(jobId.value));
 
-  function select(rows: readonly ReviewRow[], isSelected: boolean): void {
-    const before = selected.value;
-    selected.value = setRowsSelected(preview.value?.rows ?? [], before, rows, isSelected);
-    for (const path of [...before, ...rows.map((row) => row.path)]) cleared.add(path);
-    for (const path of selected.value) cleared.delete(path);
+  const selected = computed(() => new Set(list.selected.value.keys()));
+  function isReady(): boolean {
+    const isListed = listing.value?.work === getWork() && !isLoading.value && failure.value === null;
+    return isListed && planning.isReady.value && (planning.plan.value?.job.state ?? 'done') === 'done';
   }
 
-  return { preview, runningJob, isLoading, failure, selected, select, refresh };
+  return { listing, preview, sides, list, planning, selected, runningJob, isLoading, failure, isReady, refresh };
 }

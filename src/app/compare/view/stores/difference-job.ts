@@ -5,7 +5,7 @@ import type { ZnodeSelectedForWrite } from '../difference-selection.ts';
 
 /**
  * Builds a job that resolves differences between two compared trees. The job changes the given znodes in the tree `to`
- * so that they match the other tree. Its review preselects no deletion.
+ * so that they match the other tree.
  *
  * @returns Null if there is no comparison, or if the tree `to` is a file.
  */

@@ -20,3 +20,6 @@ export const pointInTimeChangedListeners = defineExtensionPoint<(connectionId: s
  * stale.
  */
 export const bulkZnodeChangeListeners = defineExtensionPoint<(connectionId: string) => void>();
+
+/** Maps the connection ID of a browsed backup to the saved connection that it is a backup of. */
+export const backupOrigins = new Map<string, string>();

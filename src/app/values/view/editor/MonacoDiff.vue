@@ -11,6 +11,7 @@ import type { editor } from 'monaco-editor/editor';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { getAllowedEditorFeatures } from '../view-mode.ts';
 import { findFirstChangePosition } from './first-change.ts';
+import { findSettingLine, type SettingToReveal } from './find-setting.ts';
 import { useChangeAuthors } from './use-change-authors.ts';
 import { useDiffChanges } from './use-diff-changes.ts';
 import { useEditorFont } from './editor-font.ts';
@@ -27,6 +28,7 @@ const {
   language = 'plaintext',
   readOnly = false,
   hiddenSecrets = null,
+  setting = undefined,
 } = defineProps<{
   original: string;
   /** In a conflict, the text that both sides have edited. Each changed line then names its author. */
@@ -35,6 +37,8 @@ const {
   readOnly?: boolean | undefined;
   /** What to draw as masks. Both texts are always the real ones. */
   hiddenSecrets?: HiddenSecrets | null | undefined;
+  /** The setting to scroll to, instead of the first change. */
+  setting?: SettingToReveal | undefined;
   originalLabel: string;
   modifiedLabel: string;
 }>();
@@ -85,10 +89,19 @@ let shouldRevealChange = true;
 const getWrapMode = (): 'on' | 'off' =>
   getAllowedEditorFeatures(original).wrap && getAllowedEditorFeatures(modified.value).wrap ? 'on' : 'off';
 
+function revealSetting(diffEditor: editor.IStandaloneDiffEditor, { key, a, b }: SettingToReveal): void {
+  const side = b === null ? diffEditor.getOriginalEditor() : diffEditor.getModifiedEditor();
+  const lineNumber = findSettingLine(side.getValue(), key, b ?? a ?? '');
+  side.setPosition({ lineNumber, column: 1 });
+  side.revealLineInCenter(lineNumber, monaco.value?.editor.ScrollType.Immediate);
+}
+
 function revealFirstChange(diffEditor: editor.IStandaloneDiffEditor): void {
   const changes = diffEditor.getLineChanges();
   if (!shouldRevealChange || changes === null || models === null) return;
   shouldRevealChange = false;
+  if (setting !== undefined) return revealSetting(diffEditor, setting);
+
   const at = findFirstChangePosition(changes, models);
   if (at !== null) diffEditor.revealPositionInCenterIfOutsideViewport(at);
 }
@@ -171,6 +184,13 @@ watch(modified, (next) => {
   if (next !== lastEmitted) replace(models?.modified, next);
   lastEmitted = next;
 });
+watch(
+  () => setting && JSON.stringify(setting),
+  () => {
+    shouldRevealChange = true;
+    if (instance.value) revealFirstChange(instance.value);
+  },
+);
 watch(getOptions, (options) => {
   instance.value?.updateOptions(options);
   hideSecrets();

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { MAX_EXPECTED_KEYS, type SubtreePair } from '#app/compare/contract/expected-differences.ts';
+import { formatIgnoredField, IgnoredFieldMatcher } from '#core/model/ignored-fields.ts';
 import {
   createMemoryDocumentStore,
   createProfileDraft,
@@ -52,4 +53,42 @@ test('too many keys and the file of a newer release are refused', async () => {
 
   const newer = await openWith({ schema: 99 }).fail('compare.changeExpected', { pair, add: [ENV], remove: [] });
   expect(newer.code).toBe('StoreFailed');
+});
+
+const between = (a: string, b: string): SubtreePair => [
+  { profileId: 'one', path: a },
+  { profileId: 'one', path: b },
+];
+const MARKS = [ENV, { znode: 'shop/app', key: 'pool' }, { znode: '**/host', key: '*' }];
+
+test.each([
+  ['/prod/shop', '/staging/shop', ['env', '/app:pool', '/**/host:*']],
+  ['/staging/shop/app', '/prod/other', ['env', '/:pool', '/**/host:*']],
+  ['/staging/db/host', '/prod/db/host', ['env', '/**/host:*', '/:*']],
+  ['/staging/shop', '/staging/copy', []],
+  ['/staging2', '/prod', []],
+])('the marks of /staging and /prod apply to %s and %s as %j', async (a, b, expected) => {
+  const harness = createServiceHarness();
+  await harness.call('compare.changeExpected', { pair: between('/staging', '/prod'), add: MARKS, remove: [] });
+  const marks = await harness.call('compare.listExpected', { pair: between(a, b) });
+  expect(marks.map(formatIgnoredField)).toEqual(expected);
+});
+
+test('seen from above, marks cover only their own subtree, and can be removed', async () => {
+  const harness = createServiceHarness();
+  const marked = between('/staging/eu', '/prod/eu');
+  const above = between('/staging', '/prod');
+  await harness.call('compare.changeExpected', { pair: marked, add: MARKS, remove: [] });
+
+  const marks = await harness.call('compare.listExpected', { pair: above });
+  const listKeys = (znode: string) => new IgnoredFieldMatcher(marks).listAll(znode).map(({ key }) => key);
+  expect(['eu', 'eu/shop/app', 'eu/db/host', 'us/db/host'].map((znode) => listKeys(znode).sort())).toEqual([
+    ['env'],
+    ['env', 'pool'],
+    ['*', 'env'],
+    [],
+  ]);
+
+  await harness.call('compare.changeExpected', { pair: above, add: [], remove: marks.slice(1) });
+  expect(await harness.call('compare.listExpected', { pair: marked })).toEqual([ENV]);
 });

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { SECRET_MASK } from '#core/values/secrets.ts';
 import type { TransferZnodeDetails } from '#app/jobs/contract/jobs.ts';
 import {
-  planDifferenceCopy,
   setDifferencesChecked,
+  setDifferencesSelected,
   type DifferenceWithAction,
 } from '#app/compare/view/difference-selection.ts';
 import { describeComparisonSides, type CompareJobSpec } from '#app/compare/view/compare-sides.ts';
-import { summarizeDifference } from '#app/compare/view/difference-summary.ts';
+import { findCommonStart, summarizeDifference } from '#app/compare/view/difference-summary.ts';
 import { buildJobToResolveDifferences } from '#app/compare/view/stores/difference-job.ts';
 
 const item = (path: string, action: string): DifferenceWithAction => ({ path, action });
@@ -37,28 +37,20 @@ describe('the selection in a comparison', () => {
     expect([...setDifferencesChecked(ITEMS, checked, rows('config/db/replica'), false)]).toEqual(['config/db']);
   });
 
-  test('a copy includes each missing ancestor before its descendant, and never an unchecked descendant', () => {
-    expect(planDifferenceCopy(ITEMS, rows('config/db/replica'), 'a')).toEqual([
-      { path: 'config/db', below: false },
-      { path: 'config/db/replica', below: false },
-    ]);
-    expect(planDifferenceCopy(ITEMS, rows(''), 'a')).toEqual([{ path: '', below: false }]);
+  test('a new znode takes its missing ancestors along, and no descendant of those', () => {
+    const selected = setDifferencesSelected(ITEMS, new Set(), rows('config/db/replica'), true);
+    expect([...selected].sort()).toEqual(['config/db', 'config/db/replica']);
   });
 
-  test('a copy lists the checked znodes that only the target has in its review', () => {
-    const only = planDifferenceCopy(ITEMS, rows('config/db/replica', 'config/old'), 'b');
-    expect(only.map(({ path }) => path)).toEqual(['config/db/replica', 'config/old']);
-    expect(buildJobToResolveDifferences(SPEC, 'b', only)).toMatchObject({
-      from: SPEC.a,
-      connectionId: '2',
-      removeExtra: true,
-    });
+  test('a copy writes from the other side to the chosen one', () => {
+    const only = [{ path: 'config/old', below: false }];
+    expect(buildJobToResolveDifferences(SPEC, 'b', only)).toMatchObject({ from: SPEC.a, connectionId: '2', only });
   });
 
   test('20,000 differences below one znode can be checked and copied', () => {
     const wide = [item('wide', 'create'), ...Array.from({ length: 20_000 }, (_, i) => item(`wide/n-${i}`, 'create'))];
     expect(setDifferencesChecked(wide, new Set(), wide.slice(0, 1), true).size).toBe(20_001);
-    expect(planDifferenceCopy(wide, wide, 'a')).toHaveLength(20_001);
+    expect(setDifferencesSelected(wide, new Set(), wide.slice(1), true).size).toBe(20_001);
   });
 });
 
@@ -94,12 +86,15 @@ describe('the summary of a difference', () => {
     });
   });
 
-  test('shows the name and the changed part of a long line', () => {
-    const [a, b] = ['db1', 'db2'].map((host) => znode(`url=jdbc:postgresql://${host}.example/orders?ssl=true\nmax=1`));
-    expect(summarizeDifference({ a: a!, b: b! }, ['data'], null).b).toEqual({
-      kind: 'text',
-      text: 'url=…l://db2.example/ord…',
-    });
+  test('keeps a long line whole, and lets a narrow cell cut only what both sides share', () => {
+    const [a = '', b = ''] = ['db1', 'db2'].map((host) => `url=jdbc:postgresql://${host}.example/orders?ssl=true`);
+    expect(summarizeDifference({ a: znode(a), b: znode(b) }, ['data'], null).b).toEqual({ kind: 'text', text: b });
+    expect(findCommonStart(a, b)).toBe('url=jdbc:postgresql:');
+  });
+
+  test('starts a very long line shortly before its difference', () => {
+    const [a, b] = ['1', '2'].map((end) => znode(`${'x'.repeat(1_000)}${end}`));
+    expect(summarizeDifference({ a: a!, b: b! }, ['data'], null).b).toEqual({ kind: 'text', text: '…xxxx2' });
   });
 
   test.each([

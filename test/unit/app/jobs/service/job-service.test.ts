@@ -11,6 +11,7 @@ import { UsageError } from '#core/model/errors.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { UndoJournal } from '#app/history/service/journal.ts';
 import type { JobFactory, JobResult } from '#core/transfer/api.ts';
+import { AppLifecycleHooks } from '#app/shared/service/hooks.ts';
 import { TaskManager } from '#app/shared/service/shell/tasks.ts';
 import { JobService, type JobServiceDeps } from '#app/jobs/service/job-service.ts';
 import { createInMemoryLogFolder, createInMemoryTransferStorage } from '../../shared/service/memory-logs.ts';
@@ -99,6 +100,7 @@ function setUp() {
   const tasks = new TaskManager();
   const fixture = {
     tasks,
+    hooks: new AppLifecycleHooks(),
     ports,
     connections,
     journal,

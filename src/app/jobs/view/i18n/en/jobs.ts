@@ -269,7 +269,6 @@ export const jobsMessages = {
       compare: 'Refresh to see the current differences.',
     },
     consistent: 'The result is a consistent snapshot.',
-    consistentBoth: 'No concurrent changes detected',
     zxid: 'Data was read at zxid {zxid}',
     zxids: 'Data was read between zxid {before} and zxid {after}',
     leftOut: 'Skipped: {list}',
@@ -297,6 +296,7 @@ export const jobsMessages = {
   compare: {
     choose: 'Select a znode to see its diff',
     acl: 'ACL',
+    showChangedSecrets: 'Show changed secrets',
     omittedAcl: 'The ACL in the source is not written: {acl}',
     absent: 'does not exist',
     noData: 'null',

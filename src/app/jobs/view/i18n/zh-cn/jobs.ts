@@ -242,7 +242,6 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
       compare: '请刷新以查看当前差异。',
     },
     consistent: '结果是一致性快照。',
-    consistentBoth: '未检测到并发变更',
     zxid: '读取于 zxid {zxid}',
     zxids: '读取区间：zxid {before} 至 {after}',
     leftOut: '已跳过：{list}',
@@ -270,6 +269,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
   compare: {
     choose: '选择一个节点以查看差异',
     acl: 'ACL',
+    showChangedSecrets: '显示已更改的敏感信息',
     omittedAcl: '不会写入源中的 ACL：{acl}',
     absent: '不存在',
     noData: 'null',

@@ -80,6 +80,7 @@ const WRITE_RULES: FieldRules<JobSpec<'write'>> = {
   reviewed: FORMATTED,
   selectsAll: FORMATTED,
   unselected: MUST_BE_UNSET,
+  parts: MUST_BE_UNSET,
 };
 
 const MOVE_RULES: FieldRules<JobSpec<'move'>> = {

@@ -1,0 +1,115 @@
+<script setup lang="ts">
+/**
+ * The differences of a comparison or a review: the table, the diff of the current row, and the footer. The footer grows
+ * into the diff, so that no row moves under the pointer.
+ */
+import { computed, ref, watch } from 'vue';
+import ListWithDiff from '../../shared/view/components/patterns/ListWithDiff.vue';
+import { getVirtualTablePx } from '../../shared/view/components/patterns/table-rows.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import type { CompareRow } from './compare-rows.ts';
+import type { ComparisonSide } from './compare-sides.ts';
+import type { NoteColumn } from './difference-text.ts';
+import DifferenceTable from './DifferenceTable.vue';
+import type { DifferenceRows } from './use-difference-rows.ts';
+
+const {
+  list,
+  hidesRows,
+  valuesJobId = undefined,
+} = defineProps<{
+  tableId: 'compare' | 'review';
+  list: DifferenceRows;
+  /** The sides in display order. */
+  sides: readonly [ComparisonSide, ComparisonSide];
+  notes: readonly NoteColumn[];
+  /** The job through which the values without settings are read for their rows. */
+  valuesJobId?: string | undefined;
+  /** Whether the slot `empty` replaces the rows. */
+  hidesRows?: boolean | undefined;
+  /** Whether the ticks cannot be changed now. */
+  isLocked: boolean;
+}>();
+const emit = defineEmits<{ open: [row: CompareRow] }>();
+defineSlots<{ diff: (props: { row: CompareRow }) => unknown; empty: () => unknown; footer: () => unknown }>();
+const { t } = useText();
+
+const rows = computed(() => list.rows.value);
+const active = ref<number>(0);
+watch(rows, () => (active.value = Math.max(0, Math.min(active.value, rows.value.length - 1))));
+const activeRow = computed(() => (hidesRows ? undefined : rows.value[active.value]));
+</script>
+
+<template>
+  <ListWithDiff v-if="activeRow" class="differences" :list-px="getVirtualTablePx(rows.length)" :diff-share="46">
+    <template #list>
+      <DifferenceTable
+        v-model:active="active"
+        :class="`${tableId}-table`"
+        :table-id="tableId"
+        :rows="rows"
+        :sides="sides"
+        :notes="notes"
+        :values-job-id="valuesJobId"
+        :check-state-of="list.getCheckState"
+        :is-in-select-all="list.isInSelectAll"
+        @check="isLocked || list.check($event)"
+        @open="emit('open', $event)"
+      />
+    </template>
+    <template #diff>
+      <div class="pane">
+        <section class="diff" tabindex="0" :aria-label="t('compare.difference')">
+          <slot name="diff" :row="activeRow" />
+        </section>
+        <slot name="footer" />
+      </div>
+    </template>
+  </ListWithDiff>
+  <div v-else class="differences pane">
+    <div class="empty"><slot name="empty" /></div>
+    <slot name="footer" />
+  </div>
+</template>
+
+<style scoped>
+.differences {
+  min-height: 380px;
+  margin-inline: calc(-1 * var(--s-6));
+}
+
+.pane {
+  display: flex;
+  flex-direction: column;
+}
+
+.pane:not(.differences) {
+  height: 100%;
+}
+
+.diff,
+.empty {
+  flex: 1 1 0;
+  min-height: 0;
+  overflow: auto;
+  outline-offset: -2px;
+}
+
+.diff > :deep(.difference) {
+  height: 100%;
+  padding: var(--s-1) var(--s-2);
+}
+
+.empty {
+  padding-inline: var(--s-6);
+}
+
+/* Most rows of a review are checked, so the highlight marks the row whose diff is shown. */
+.differences :deep(.list .row) {
+  background: none;
+}
+
+.differences :deep(.list .row.active) {
+  background: var(--bg-selected);
+}
+</style>

@@ -1,0 +1,152 @@
+/** Tries each way of selecting against each syntax. No marked setting may change without a tick on its own row. */
+
+import { DOMWrapper } from '@vue/test-utils';
+import { describe, expect, test, vi } from 'vitest';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { startTransfer } from '#app/tree/view/stores/paste.ts';
+import { click, fill, waitFor, waitForText } from './support/controls.ts';
+import {
+  checkRows,
+  createSides,
+  listNames,
+  listRows,
+  listSelected,
+  openComparison,
+  openCopy,
+  openRestore,
+  showReview,
+  waitForPlan,
+  type Znodes,
+} from './support/differences.ts';
+
+vi.mock('#app/jobs/view/JobItemDiff.vue', () => ({ __esModule: true, default: { render: () => null } }));
+// happy-dom has no layout, so a list would render only its first rows.
+vi.mock('#app/shared/view/components/patterns/table-rows.ts', async (importOriginal) => ({
+  ...(await importOriginal<object>()),
+  VIRTUAL_ROW_PX: { normal: 1, dense: 1 },
+}));
+
+const both = (toValue: (host: string, pool: number) => string) => [toValue('STAGING', 2), toValue('PROD', 1)] as const;
+
+/** No value in /b has the word STAGING, and each one that has PROD must keep it. */
+const ZNODES: Znodes = {
+  shop: ['', ''],
+  'shop/yaml': both((host, pool) => `db:\n  url: ${host}\npool: ${pool}\n`),
+  'shop/json': both((host, pool) => `{"db": {"url": "${host}"},${' '.repeat(pool)}"pool": ${pool}}`),
+  'shop/properties': both((host, pool) => `db.url=${host}\npool=${pool}\n`),
+  'shop/alias': both((host) => `db: &db\n  url: ${host}\ncopy: *db\n`),
+  'shop/routes': [
+    'routes:\n  - {id: a, uri: STAGING}\n  - {id: b}\n',
+    'routes:\n  - {id: b}\n  - {id: a, uri: PROD}\n',
+  ],
+  'shop/xml': both((host) => `<db><url>${host}</url></db>`),
+  'shop/ini': both((host) => `[db]\nurl=${host}\n`),
+  'shop/toml': both((host) => `[db]\nurl = "${host}"\n`),
+  'shop/hocon': both((host) => `db {\n  url = "${host}"\n}\n`),
+  'shop/host': both((host) => host),
+  'shop/new': ['', null],
+  'shop/new/app': ['db.url=STAGING\n', null],
+  'shop/old': [null, 'db.url=PROD\n'],
+  'shop/timeout': ['2', '1'],
+};
+const marks = [
+  { znode: null, key: 'db.url' },
+  { znode: 'shop/routes', key: 'routes[id=a].uri' },
+  { znode: '**/host', key: '*' },
+];
+const setup = { marks, environment: 'development' } as const;
+
+const getList = () => new DOMWrapper(document.querySelector('.difference-table [role=listbox]'));
+const clickCheckbox = (row: Element | undefined, shiftKey = false) =>
+  new DOMWrapper(row?.querySelector('.check')).trigger('click', { shiftKey });
+
+const WAYS: Record<string, () => Promise<void>> = {
+  'Select all': () => click('Select all differences'),
+  'Ctrl+A': () => getList().trigger('keydown', { key: 'a', code: 'KeyA', ctrlKey: true }),
+  'Shift and a click': () => clickCheckbox(listRows().at(-1), true),
+  'Shift and End': () => getList().trigger('keydown', { key: 'End', shiftKey: true }),
+  'a click on each row, and the checkbox of each parent': async () => {
+    for (const row of listRows()) await new DOMWrapper(row).trigger('click');
+    await checkRows(
+      ...listNames().filter((name): name is string => /(yaml|json|properties|new|timeout)$/.test(name ?? '')),
+    );
+  },
+};
+
+async function applyAndExpectMarksKept(read: (path: string) => string): Promise<void> {
+  await waitForPlan();
+  await waitForText('left out, unless you select');
+  await waitForPlan();
+  await click(/^Copy \d+ znodes/);
+  await waitFor(() => expect(read('/b/shop/timeout')).toBe('2'));
+
+  const names = Object.keys(ZNODES);
+  expect(names.filter((name) => read(`/b/${name}`).includes('STAGING'))).toEqual([]);
+  expect(names.filter((name) => ZNODES[name]?.[1]?.includes('PROD') && !read(`/b/${name}`).includes('PROD'))).toEqual(
+    [],
+  );
+  expect(read('/b/shop/properties')).toBe('db.url=PROD\npool=2\n');
+}
+
+describe.each(Object.entries(WAYS))('%s', (_, select) => {
+  test('in a comparison below the marked subtrees', async () => {
+    const { read } = await openComparison(ZNODES, { ...setup, below: 'shop' });
+    await click(/^Show \d+ expected/);
+    await click('Copy to /b/shop');
+    await select();
+    await applyAndExpectMarksKept(read);
+  });
+
+  test('in the review of Copy to…', async () => {
+    const { read } = await openCopy(ZNODES, setup);
+    await getList().trigger('keydown', { key: 'Escape' });
+    expect(listSelected()).toEqual([]);
+    await select();
+    await applyAndExpectMarksKept(read);
+  });
+});
+
+test('a review preselects the settings beside a marked one, and no marked one', async () => {
+  await applyAndExpectMarksKept((await openCopy(ZNODES, setup)).read);
+});
+
+test('Select all is no consent, even if it finds only one row', async () => {
+  await openComparison({ xml: ZNODES['shop/xml']! }, setup);
+  await click('Copy to /b');
+  await click('Select all differences');
+  await waitForText('1 marked setting is left out');
+  expect(listSelected()).toEqual([]);
+});
+
+test('a tick on its own row changes a marked setting, after the footer has named it', async () => {
+  const { read } = await openCopy({ app: ZNODES['shop/properties']!, xml: ZNODES['shop/xml']! }, { marks });
+  await checkRows('db.url', 'xml');
+  await waitForText('This changes 1 setting that is marked as expected to differ: db.url in /b/app.');
+  await waitForText('This may change 1 setting that is marked as expected to differ: db.url in /b/xml.');
+
+  await fill(/to confirm/, 'b');
+  await click('Copy 2 znodes');
+  await waitFor(() => expect([read('/b/app'), read('/b/xml')]).toEqual([read('/a/app'), read('/a/xml')]));
+});
+
+test('a small paste between marked subtrees gets a review, in the other direction too', async () => {
+  const sides = await createSides(ZNODES, setup);
+  const { connectionId } = sides;
+  const mappings = [{ from: '/b/shop/old', to: '/a/shop/old' }];
+  await startTransfer({ kind: 'copy', connectionId, sourceConnectionId: connectionId, mappings, isDragged: false });
+  await showReview(sides);
+  await waitForText('db.url in /a/shop/old');
+  expect([listSelected(), sides.read('/a/shop/old')]).toEqual([[], 'missing']);
+});
+
+test('a restore ignores marks', async () => {
+  await openRestore({ app: ZNODES['shop/properties']! }, ({ harness, connectionId }, file) => {
+    const target = { profileId: useConnectionsStore().byId.get(connectionId)?.profileId ?? '', path: '/b' };
+    return harness.call('compare.changeExpected', {
+      pair: [{ profileId: null, file, path: '/' }, target],
+      add: marks,
+      remove: [],
+    });
+  });
+  expect(listSelected()).toEqual(['app', 'db.url', 'pool']);
+});
