@@ -18,14 +18,13 @@ import type { MatchDeletionOptions } from './cleanup/deletion-spec.ts';
 import type { ConfigFormat } from '../model/config-formats.ts';
 import type { JobSessionProvider } from './endpoint.ts';
 import type { CopyOptions, ExclusionOptions, WriteOptions } from './options.ts';
-import type { AppendOnlyLog, ExportInput, ExportOutput, TransferPlatformUtils } from './ports.ts';
+import type { AppendOnlyLog, ExportInput, ExportOutput, TransferPlatformUtils, ValueGuard } from './ports.ts';
 import type { NodeDifference, NodeKind } from './record.ts';
 import type { RedactionRules } from './redaction/rules.ts';
 import type { NodeKindResolver } from './source.ts';
 import type { KeyedMessage } from '../base/keyed-message.ts';
 import type { ValueDetails } from '../model/value-details.ts';
 import type { SettingsCopier, ValueComparer } from './values/ports.ts';
-import type { ValueGuard } from './write/value-guards.ts';
 
 export { CONFLICT_POLICIES, type ConflictPolicy } from './options.ts';
 export type { UndoBeforeImageStore, ZnodeBeforeImage } from './before-image-store.ts';

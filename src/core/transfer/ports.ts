@@ -3,8 +3,11 @@
  */
 
 import type { CancelSignal } from '../base/signal.ts';
+import type { HazardKind } from '../model/hazards.ts';
 import type { LocalFileChanges } from '../model/local-file-changes.ts';
 import type { ConfigFileChoice } from '../model/config-formats.ts';
+import type { replacesSecret } from '../values/redaction/replaced-secret.ts';
+import type { findSyntaxHazard, ValueWrite } from '../values/syntax/broken-value.ts';
 import type { ExportRedactionDeps } from './redaction/rules.ts';
 import type { ConfigKey } from './config-files/keys.ts';
 
@@ -30,6 +33,9 @@ export interface TransferPlatformUtils {
   readonly yieldToEventLoop: () => Promise<void>;
   /** Most jobs do not need the YAML parser, which is slow to load. */
   readonly loadYamlReader: () => Promise<(text: string) => ConfigKey[][]>;
+  /** These checks of a written value need parsers too. */
+  readonly loadSyntaxCheck: () => Promise<typeof findSyntaxHazard>;
+  readonly loadSecretCheck: () => Promise<typeof replacesSecret>;
   /** Redaction needs the parsers of all syntaxes. */
   readonly loadRedaction: () => Promise<{
     readonly redactExport: (
@@ -41,6 +47,14 @@ export interface TransferPlatformUtils {
     readonly createScratchExport: () => ScratchExport;
   }>;
 }
+
+export interface ValueHazard {
+  readonly kind: HazardKind;
+  readonly detail?: string;
+}
+
+/** Resolves to null if the write is harmless. The kind's effect must not be `skips`. */
+export type ValueGuard = (write: ValueWrite, tools: TransferPlatformUtils) => Promise<ValueHazard | null>;
 
 /** A temporary export that only this process can read. It stays readable after its output is closed. */
 export interface ScratchExport {

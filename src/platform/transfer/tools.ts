@@ -30,6 +30,8 @@ export const nodeJsTransferPlatformUtils: TransferPlatformUtils = {
   base64,
   yieldToEventLoop: () => setImmediate(),
   loadYamlReader: async () => (await import('../../core/transfer/config-files/read-yaml.ts')).readYamlDocuments,
+  loadSyntaxCheck: async () => (await import('../../core/values/syntax/broken-value.ts')).findSyntaxHazard,
+  loadSecretCheck: async () => (await import('../../core/values/redaction/replaced-secret.ts')).replacesSecret,
   async loadRedaction() {
     const { redactExport } = await import('../../core/transfer/redaction/redact-export.ts');
     const { createScratchExport } = await import('./draft-output.ts');

@@ -6,7 +6,7 @@
 
 import { createCancelSource } from '#core/tasks/cancel.ts';
 import type { JobSpec } from '#core/transfer/api.ts';
-import type { ValueGuard } from '#core/transfer/write/value-guards.ts';
+import type { ValueGuard } from '#core/transfer/ports.ts';
 import type { FilterRunner } from '../../shared/service/filter-ports.ts';
 import type { CustomFormat } from '../contract/custom-formats.ts';
 import { findFormatForPath } from '../core/custom-formats.ts';

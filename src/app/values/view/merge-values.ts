@@ -8,7 +8,7 @@ import { encodeUtf8Text } from './utf8-text.ts';
 import { detectValueKind } from './value-kind.ts';
 import { findValueSyntaxProblem } from '#core/values/syntax/value-syntax.ts';
 import { MAX_BYTES_TO_OPEN_AS_TEXT } from './view-mode.ts';
-import { checkYamlInWorker } from './yaml-checker.ts';
+import { WINDOW_PARSERS } from './yaml-checker.ts';
 
 export interface MergedValue {
   readonly data: Uint8Array<ArrayBuffer>;
@@ -67,7 +67,7 @@ async function mergeAndCheckSyntax(
   const { text, isParsed } = merged;
   if (isParsed) return text;
 
-  const problem = await findValueSyntaxProblem({ text, previous: texts[0], path }, checkYamlInWorker);
+  const problem = await findValueSyntaxProblem({ text, previous: texts[0], path }, WINDOW_PARSERS);
   if (problem?.key === 'unchecked') return { reason: 'unfinished' };
   return problem?.isNew ? { reason: 'syntax' } : text;
 }

@@ -10,7 +10,7 @@ import {
   type ValueSyntaxInput,
   type ValueSyntaxProblem,
 } from '#core/values/syntax/value-syntax.ts';
-import { checkDuplicateKeysInWorker, checkYamlInWorker } from './yaml-checker.ts';
+import { checkDuplicateKeysInWorker, WINDOW_PARSERS } from './yaml-checker.ts';
 
 export interface DisplayedSyntaxError extends ValueSyntaxProblem {
   /** The translated message, with the position. */
@@ -32,8 +32,7 @@ const CHECK_DELAY_MS = 300;
 export const toTextForSyntaxCheck = (data: Uint8Array | null): string => (data && decodeUtf8Text(data)?.text) ?? '';
 
 const findProblem = async (input: ValueSyntaxInput): Promise<ValueSyntaxProblem | null> =>
-  (await findValueSyntaxProblem(input, checkYamlInWorker)) ??
-  findDuplicateKeyProblem(input, checkDuplicateKeysInWorker);
+  (await findValueSyntaxProblem(input, WINDOW_PARSERS)) ?? findDuplicateKeyProblem(input, checkDuplicateKeysInWorker);
 
 /** @param getInput Returns null while there is no text to check. */
 export function useSyntaxCheck(getInput: () => ValueSyntaxInput | null): SyntaxCheck {

@@ -1,6 +1,6 @@
 /** Checks YAML and finds duplicate keys in a worker, because the parsers are large and need seconds for a megabyte. */
 
-import type { DuplicateKeyChecker, YamlChecker } from '#core/values/syntax/value-syntax.ts';
+import type { DuplicateKeyChecker, SyntaxParsers, YamlChecker } from '#core/values/syntax/value-syntax.ts';
 import { createWorkerQueue } from './worker-queue.ts';
 
 export const YAML_CHECK_TIMEOUT_MS = 10_000;
@@ -12,7 +12,17 @@ export function createYamlChecker(startWorker: () => Worker): YamlChecker & Dupl
   return check as YamlChecker & DuplicateKeyChecker;
 }
 
-export const checkYamlInWorker = createYamlChecker(
+const checkYamlInWorker = createYamlChecker(
   () => new Worker(new URL('./yaml-worker.ts', import.meta.url), { type: 'module' }),
 );
 export const checkDuplicateKeysInWorker: DuplicateKeyChecker = checkYamlInWorker;
+
+export const WINDOW_PARSERS: SyntaxParsers = {
+  checkYaml: checkYamlInWorker,
+  // The parser is not part of the script that starts the window.
+  checkXml: (text) =>
+    import('#core/values/syntax/xml-text.ts').then(
+      (xml) => xml.findXmlSyntaxProblem(text),
+      () => 'unchecked',
+    ),
+};

@@ -5,6 +5,7 @@ import { toAbsolutePath } from '../../model/relative-path.ts';
 import { cancellableSleep } from '../../tasks/cancel.ts';
 import type { ValueWrite } from '../../values/syntax/broken-value.ts';
 import type { RaiseHazardFn } from '../hazard-gate.ts';
+import type { TransferPlatformUtils, ValueGuard, ValueHazard } from '../ports.ts';
 import { isSameNodeData } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord } from '../source.ts';
@@ -15,22 +16,12 @@ import type { NodeWriteStrategy } from './strategy.ts';
 /** Parsing must not block the window's backend, or the session's pings. */
 const MAX_BUSY_MS = 40;
 
-interface ValueHazard {
-  readonly kind: HazardKind;
-  readonly detail?: string;
-}
+export const guardSyntax: ValueGuard = async (write, tools) => (await tools.loadSyntaxCheck())(write);
 
-/** Resolves to null if the write is harmless. The kind's effect must not be `skips`. */
-export type ValueGuard = (write: ValueWrite) => Promise<ValueHazard | null>;
-
-/** Most jobs need no parser, so it is loaded on first use. */
-export const guardSyntax: ValueGuard = async (write) =>
-  (await import('../../values/syntax/broken-value.ts')).findSyntaxHazard(write);
-
-export const guardSecrets: ValueGuard = async ({ path, data, previous }) => {
+export const guardSecrets: ValueGuard = async ({ path, data, previous }, tools) => {
   if (data === null || previous === null) return null;
 
-  const { replacesSecret } = await import('../../values/redaction/replaced-secret.ts');
+  const replacesSecret = await tools.loadSecretCheck();
   return replacesSecret(path, data, previous) ? { kind: 'replacesSecret' } : null;
 };
 
@@ -53,14 +44,14 @@ export class ValueChecks {
   async *observe(run: TransferJobRun, pairs: ZnodePairStream): ZnodePairStream {
     if (this.#hasSeenAll) return yield* pairs;
 
-    const { clock } = run.deps;
+    const { clock, tools } = run.deps;
     for await (const batch of pairs) {
       let busySinceMs = clock.monotonicMs();
       for (const pair of batch) {
         const write = this.#toWrite(pair);
         if (write === null) continue;
 
-        await this.#check(pair.path, write);
+        await this.#check(pair.path, write, tools);
         if (clock.monotonicMs() - busySinceMs < MAX_BUSY_MS) continue;
 
         await cancellableSleep(clock, 0, run.control.signal);
@@ -108,10 +99,10 @@ export class ValueChecks {
     return { path: toAbsolutePath(this.#root, path), data: source.data, previous: current?.data ?? null };
   }
 
-  async #check(path: string, write: ValueWrite): Promise<void> {
+  async #check(path: string, write: ValueWrite, tools: TransferPlatformUtils): Promise<void> {
     const hazards: ValueHazard[] = [];
     for (const guard of this.#guards) {
-      const hazard = await guard(write);
+      const hazard = await guard(write, tools);
       if (hazard !== null) hazards.push(hazard);
     }
     if (hazards.length > 0) this.#found.set(path, hazards);

@@ -6,9 +6,11 @@ import {
   chooseFormat,
   findDuplicateKeyProblem,
   findValueSyntaxProblem,
+  type SyntaxParsers,
   type ValueSyntaxInput,
   type ValueSyntaxProblem,
 } from './value-syntax.ts';
+import { findXmlSyntaxProblem } from './xml-text.ts';
 import { findYamlFault } from './yaml-syntax.ts';
 
 export interface ValueWrite {
@@ -36,8 +38,13 @@ function toText(data: Uint8Array | null): string | null {
   return reader === null ? text : null;
 }
 
+export const DIRECT_PARSERS: SyntaxParsers = {
+  checkYaml: (text) => Promise.resolve(findYamlFault(text)),
+  checkXml: (text) => Promise.resolve(findXmlSyntaxProblem(text)),
+};
+
 const findSyntaxError = (input: ValueSyntaxInput): Promise<ValueSyntaxProblem | null> =>
-  findValueSyntaxProblem(input, (text) => Promise.resolve(findYamlFault(text)));
+  findValueSyntaxProblem(input, DIRECT_PARSERS);
 
 const findProblem = async (input: ValueSyntaxInput): Promise<ValueSyntaxProblem | null> =>
   (await findSyntaxError(input)) ??

@@ -6,13 +6,19 @@ import { isPropertiesName } from '../properties-text.ts';
 import { detectTextKind, type TextValueKind } from '../text-kind.ts';
 import type { DuplicateKey, DuplicateKeyRequest } from './duplicate-keys.ts';
 import type { YamlErrorKind, YamlFault } from './yaml-syntax.ts';
-import type { XmlErrorKind } from './xml-text.ts';
+import type { XmlErrorKind, XmlSyntaxProblem } from './xml-text.ts';
 
 /** The window runs the parsers in a worker. A check resolves to `unchecked` if it fails or runs out of time. */
 type ParserCheck<Request, Result> = (request: Request) => Promise<Result | 'unchecked' | null>;
 
 export type YamlChecker = ParserCheck<string, YamlFault>;
 export type DuplicateKeyChecker = ParserCheck<DuplicateKeyRequest, DuplicateKey>;
+
+/** The parsers that are too large to load before they are needed. */
+export interface SyntaxParsers {
+  readonly checkYaml: YamlChecker;
+  readonly checkXml: ParserCheck<string, XmlSyntaxProblem>;
+}
 
 export interface ValueSyntaxInput {
   readonly text: string;
@@ -70,7 +76,7 @@ export function chooseFormat({ text, previous, path, selected, shown }: ValueSyn
   return selected ?? candidates.find((kind) => kind !== undefined && kind !== 'text') ?? detectTextKind(text);
 }
 
-async function findFault(text: string, format: TextValueKind, checkYaml: YamlChecker): Promise<Fault | null> {
+async function findFault(text: string, format: TextValueKind, parsers: SyntaxParsers): Promise<Fault | null> {
   if (text.length > MAX_SYNTAX_CHECK_LENGTH || text.trim() === '') return null;
   switch (format) {
     case 'json': {
@@ -78,17 +84,14 @@ async function findFault(text: string, format: TextValueKind, checkYaml: YamlChe
       return found && { key: `jsonProblem.${found.fault}`, at: found.at };
     }
     case 'xml': {
-      // The parser is not part of the script that starts the window.
-      const xml = await import('./xml-text.ts').catch(() => null);
-      if (xml === null) return { key: 'unchecked', at: 0 };
-      const found = xml.findXmlSyntaxProblem(text);
+      const found = await parsers.checkXml(text);
+      if (found === 'unchecked') return { key: found, at: 0 };
       return found && { key: `xmlProblem.${found.fault}`, at: found.at };
     }
     case 'yaml': {
-      const found = await checkYaml(text);
-      return found === 'unchecked'
-        ? { key: found, at: 0 }
-        : found && { key: `yamlProblem.${found.fault}`, at: found.at };
+      const found = await parsers.checkYaml(text);
+      if (found === 'unchecked') return { key: found, at: 0 };
+      return found && { key: `yamlProblem.${found.fault}`, at: found.at };
     }
     case 'properties':
       // A malformed `\uXXXX`, as in `C:\users`, is the only text that `java.util.Properties.load` rejects.
@@ -116,11 +119,11 @@ function locate(text: string, { key, at }: Fault) {
 /** Returns the first syntax error of an edited text, or null if it has none or is plain text. Never rejects. */
 export async function findValueSyntaxProblem(
   input: ValueSyntaxInput,
-  checkYaml: YamlChecker,
+  parsers: SyntaxParsers,
 ): Promise<ValueSyntaxProblem | null> {
   const { text, previous } = input;
   const format = chooseFormat(input);
-  const check = (source: string): Promise<Fault | null> => findFault(source, format, checkYaml);
+  const check = (source: string): Promise<Fault | null> => findFault(source, format, parsers);
 
   let fault = await check(text);
   if (fault === null) return null;

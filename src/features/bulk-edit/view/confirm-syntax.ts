@@ -3,7 +3,7 @@
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { ask } from '#app/values/view/mask-questions.ts';
 import { findDuplicateKeyProblem, findValueSyntaxProblem } from '#core/values/syntax/value-syntax.ts';
-import { checkDuplicateKeysInWorker, checkYamlInWorker } from '#app/values/view/yaml-checker.ts';
+import { checkDuplicateKeysInWorker, WINDOW_PARSERS } from '#app/values/view/yaml-checker.ts';
 import { formatPathsInText } from '#core/values/readable-names.ts';
 import type { ValueChangePreview } from './preview-rows.ts';
 
@@ -17,7 +17,7 @@ export async function confirmNewSyntaxErrors(
   for (const { path, getTexts } of previews) {
     const input = { path, ...getTexts() };
     const problem =
-      (await findValueSyntaxProblem(input, checkYamlInWorker)) ??
+      (await findValueSyntaxProblem(input, WINDOW_PARSERS)) ??
       (await findDuplicateKeyProblem(input, checkDuplicateKeysInWorker));
     if (signal.aborted) return false;
     if (problem?.isNew || problem?.key === 'unchecked') broken.push({ path, line: problem.line });

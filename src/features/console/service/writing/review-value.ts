@@ -84,7 +84,7 @@ const stopsScript = ({ kind }: HazardFinding): boolean => HAZARDS[kind].effect =
 async function findSyntaxHazards(call: CommandInvocation, write: SyntaxCheckedWrite): Promise<HazardFinding[]> {
   if (call.name !== 'set' || call.args.has('--field') || call.args.isEnabled('--no-check-syntax')) return [];
 
-  const { findSyntaxHazard } = await import('#core/values/syntax/broken-value.ts');
+  const findSyntaxHazard = await call.host.tools.loadSyntaxCheck();
   const found = await findSyntaxHazard(write);
   return found === null ? [] : [{ kind: found.kind, count: 1, paths: [write.path], details: [found.detail] }];
 }

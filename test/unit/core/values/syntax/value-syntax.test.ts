@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { DIRECT_PARSERS } from '#core/values/syntax/broken-value.ts';
 import { findNewDuplicateKey } from '#core/values/syntax/duplicate-keys.ts';
-import { findYamlFault } from '#core/values/syntax/yaml-syntax.ts';
 import {
   findDuplicateKeyProblem,
   findValueSyntaxProblem,
@@ -11,9 +11,7 @@ import { createYamlChecker, YAML_CHECK_TIMEOUT_MS } from '#app/values/view/yaml-
 
 const YAML = 'host: db\nport: 8080\n';
 const check = (text: string, input: Partial<ValueSyntaxInput> = {}) =>
-  findValueSyntaxProblem({ text, previous: YAML, path: '/a', ...input }, (yaml) =>
-    Promise.resolve(findYamlFault(yaml)),
-  );
+  findValueSyntaxProblem({ text, previous: YAML, path: '/a', ...input }, DIRECT_PARSERS);
 
 describe('YAML', () => {
   test.each([
@@ -171,7 +169,7 @@ test('a worker that takes too long is stopped, and the next check gets a new one
     return worker as never;
   });
   const checkYaml = createYamlChecker(startWorker);
-  const slow = findValueSyntaxProblem({ text: 'slow', previous: YAML, path: '/a' }, checkYaml);
+  const slow = findValueSyntaxProblem({ text: 'slow', previous: YAML, path: '/a' }, { ...DIRECT_PARSERS, checkYaml });
   const next = checkYaml('a: 1');
   await vi.advanceTimersByTimeAsync(YAML_CHECK_TIMEOUT_MS);
   expect(await slow).toMatchObject({ key: 'unchecked', isNew: false });
