@@ -1,7 +1,6 @@
 /** Parses the dates that users type. */
 
 import { MS_PER_DAY, MS_PER_MINUTE } from '../base/units.ts';
-import type { RelativeOrAbsoluteFilterTime } from './filter.ts';
 
 /** The months as Java and syslog print them. */
 export const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
@@ -18,12 +17,12 @@ export function daysSinceEpoch(year: number, month: number): number {
 }
 
 /**
- * Parses a date such as `2026-01-31`, `2026-01-31 14:05` or `2026-01-31T14:05:09Z`.
+ * Parses a date such as `2026-01-31`, `2026-01-31 14:05` or `2026-01-31T14:05:09`, as if it were in UTC.
  *
- * @returns Null if the date is invalid.
+ * @returns Unix time in milliseconds, or null if the date is invalid.
  */
-export function parseDateTime(text: string): RelativeOrAbsoluteFilterTime | null {
-  const parts = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d?):(\d\d)(?::(\d\d(?:\.\d+)?))?)?(Z)?$/i.exec(text);
+export function parseDateTime(text: string): number | null {
+  const parts = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d?):(\d\d)(?::(\d\d(?:\.\d+)?))?)?$/i.exec(text);
   if (parts === null) return null;
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = parts
     .slice(1, 7)
@@ -39,8 +38,5 @@ export function parseDateTime(text: string): RelativeOrAbsoluteFilterTime | null
     second >= 60
   )
     return null;
-  return {
-    atMs: days * MS_PER_DAY + (hour * 60 + minute) * MS_PER_MINUTE + Math.round(second * 1_000),
-    local: parts[7] === undefined,
-  };
+  return days * MS_PER_DAY + (hour * 60 + minute) * MS_PER_MINUTE + Math.round(second * 1_000);
 }

@@ -1,5 +1,6 @@
 /** Defines the syntax tree of a filter, which selects znodes. docs/reference/filter.md describes the language. */
 
+import type { TypedTime } from './parse-time.ts';
 import type { JsonPath } from './json-path.ts';
 import type { TextPattern } from './text-pattern.ts';
 
@@ -38,13 +39,6 @@ export interface NumericComparison {
   readonly than: number;
 }
 
-/**
- * A point in time in a filter. `agoMs` is a time before the start of the search, and `atMs` is an absolute time. If
- * `local` is true, `atMs` is in the user's time zone and must still be converted to UTC.
- */
-export type RelativeOrAbsoluteFilterTime =
-  { readonly agoMs: number } | { readonly atMs: number; readonly local: boolean };
-
 /** A condition on a field in the znode data. */
 export interface FieldCondition {
   readonly on: 'field';
@@ -61,7 +55,7 @@ export type FilterCondition =
   | FieldCondition
   | { readonly on: 'kind'; readonly kind: (typeof FILTER_NODE_KINDS)[number] }
   | { readonly on: 'dataLength' | 'numChildren' | 'version'; readonly bound: NumericComparison }
-  | { readonly on: 'ctime' | 'mtime'; readonly before: boolean; readonly moment: RelativeOrAbsoluteFilterTime }
+  | { readonly on: 'ctime' | 'mtime'; readonly before: boolean; readonly moment: TypedTime }
   | { readonly on: 'session'; readonly session: bigint }
   | { readonly on: 'machine'; readonly address: string }
   /** A condition on the ACL. It matches if an entry for the identity `who` has all permission bits in `perms`. */

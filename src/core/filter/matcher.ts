@@ -24,8 +24,8 @@ import {
   type NumericComparison,
   type FilterCondition,
   type NodeFilter,
-  type RelativeOrAbsoluteFilterTime,
 } from './filter.ts';
+import { resolveTypedTime, type TypedTime } from './parse-time.ts';
 import { selectJsonFields, getJsonFieldText, parseJsonTree, type JsonNode } from './json-path.ts';
 import { findFirstInSteps, type TextPattern, type TextRange } from './text-pattern.ts';
 
@@ -72,8 +72,12 @@ export interface FilterEvaluationContext {
 export type FilterClock = Pick<FilterEvaluationContext, 'nowMs' | 'zoneMinutes'>;
 
 /** Converts a time in a filter to Unix time in milliseconds. */
-export const resolveFilterTime = (time: RelativeOrAbsoluteFilterTime, { nowMs, zoneMinutes }: FilterClock): number =>
-  'agoMs' in time ? nowMs - time.agoMs : time.atMs - (time.local ? zoneMinutes * 60_000 : 0);
+export const resolveFilterTime = (time: TypedTime, { nowMs, zoneMinutes }: FilterClock): number =>
+  resolveTypedTime(time, nowMs, () => zoneMinutes);
+
+/** Whether a time of day has not come yet. Shortly after midnight, `23:50` is meant as yesterday's. */
+export const isFutureClockTime = (time: TypedTime, clock: FilterClock): boolean =>
+  'clockMs' in time && resolveFilterTime(time, clock) > clock.nowMs;
 
 function evaluateTree(
   filter: NodeFilter,

@@ -11,7 +11,6 @@ import { parseAcl } from '../model/acl.ts';
 import { unescapeDisplayText } from '../model/display-escape.ts';
 import { describeInvalidPath } from '../model/znode-path.ts';
 import { parseHexId } from '../model/zxid.ts';
-import { parseDateTime } from './dates.ts';
 import {
   COMPARISON_OPERATORS,
   FILTER_NODE_KINDS,
@@ -22,9 +21,9 @@ import {
   type NumericComparison,
   type FilterCondition,
   type NodeFilter,
-  type RelativeOrAbsoluteFilterTime,
   type FilterKeyword,
 } from './filter.ts';
+import { parseTypedTime, type TypedTime } from './parse-time.ts';
 import { parseJsonPath } from './json-path.ts';
 import { FilterProblem, type ExpectedFilterToken } from './syntax-error.ts';
 import {
@@ -46,6 +45,9 @@ export const MAX_FILTER_LENGTH = 2_000;
  */
 export const UNSUPPORTED_KEYWORD = /^(?:data|content|text|contains|type|grep|regex|modified|mtime|ctime|older|newer)$/i;
 const UNSUPPORTED_OPERATOR = /^(?:[|&]+$|!)/;
+/** Matches the first token of a time that is no plain duration, such as `2026-01-31`, `14:05` or `"2h ago"`. */
+const TIME_START = /^(?:\d{4}-|\d\d?:|today|yesterday|now$)| ago$/i;
+const CLOCK_TIME = /^\d\d?:\d\d/;
 
 export type FilterParseResult = {
   /** The ranges of the keywords in the text, up to the point where parsing stopped. */ readonly words: readonly TextRange[];
@@ -284,17 +286,21 @@ class Parser {
     });
   }
 
-  #parseTimePoint(): RelativeOrAbsoluteFilterTime {
-    if (!/^\d{4}-/.test(this.#next?.text ?? '')) {
+  #parseTimePoint(): TypedTime {
+    if (!TIME_START.test(this.#next?.text ?? '')) {
       const agoMs = this.#parseAmount('moment', DURATION_UNITS);
       this.#take(['ago']);
       return { agoMs };
     }
-    return this.#read('moment', (day) =>
-      parseDateTime(
-        /^\d\d?:\d\d/.test(this.#next?.text ?? '') ? `${day} ${this.#read('moment', (time) => time)}` : day,
-      ),
-    );
+
+    return this.#read('moment', (first) => {
+      const hasClock = CLOCK_TIME.test(this.#next?.text ?? '');
+      const text = hasClock ? `${first} ${this.#read('moment', (clock) => clock)}` : first;
+
+      const zoned = this.#next?.kind === 'plain' ? parseTypedTime(`${text} ${this.#next.text}`) : null;
+      if (zoned !== null) this.#at++;
+      return zoned ?? parseTypedTime(text);
+    });
   }
 }
 

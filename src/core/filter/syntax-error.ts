@@ -16,7 +16,7 @@ export const EXPECTED_FILTER_TOKEN_DESCRIPTIONS = {
   size: 'a size, such as > 100 kB',
   when: '"within", "before" or "after"',
   age: '> or < followed by a duration, such as > 30 d',
-  moment: 'a duration such as 10 min, 2 h or 30 d, or a date such as 2026-01-31',
+  moment: 'a duration such as 10 min, 2 h or 30 d, or a time such as 2026-01-31, 14:05 or yesterday',
   owner: 'a session ID such as 0x1000a1f3c5e0003, or a client’s IP address',
   right: 'a permission: create, delete, read, write or admin',
   shorter: 'at most 2,000 characters',

@@ -9,6 +9,7 @@ export const filterMessages = defineMessages('filter', {
   useLikely: 'Replace it with `{likely}`, or remove the condition',
   correct: 'Correct or remove the condition',
   future: 'refers to a time in the future',
+  futureClockTime: 'a time of day in the filter has not come yet today. Write `yesterday` or a date before it',
   minutes: 'counts minutes, not months',
   afterDuration: 'matches the newer znodes, not the older ones',
   withinDate: 'also matches everything after that date',

@@ -1,13 +1,14 @@
 /** Finds near misses in times, amounts and session IDs. */
 
 import { filterMessages } from '../../messages/filter.ts';
-import { resolveFilterTime, satisfiesComparison, type FilterClock } from '../matcher.ts';
+import { isFutureClockTime, resolveFilterTime, satisfiesComparison, type FilterClock } from '../matcher.ts';
 import type { WrittenCondition } from '../written-filter.ts';
 import type { NearMiss } from './near-miss.ts';
 
 /** Tomorrow's date is accepted, because it is the usual way to include today. */
 const MAX_FUTURE_MS = 86_400_000;
 const DAYS_PER_MONTH = 30;
+const TODAYS_CLOCK_TIME = /(?:today\s*)?(\d\d?:\d\d)/i;
 const MONTHS = /([\d.]+)\s*M\b/;
 
 export function checkTime({ node, text, tokens, isNegated }: WrittenCondition, clock: FilterClock): NearMiss | null {
@@ -16,7 +17,9 @@ export function checkTime({ node, text, tokens, isNegated }: WrittenCondition, c
   const selectsOlder = before !== isNegated;
   const operator = tokens[1]?.text.toLowerCase();
   const future = { problem: filterMessages.future(), literal: before ? 'name *' : 'not name *' };
-  if ('atMs' in moment) {
+  if (isFutureClockTime(moment, clock))
+    return { problem: filterMessages.future(), likely: text.replace(TODAYS_CLOCK_TIME, 'yesterday $1') };
+  if (!('agoMs' in moment)) {
     if (selectsOlder) return resolveFilterTime(moment, clock) > clock.nowMs + MAX_FUTURE_MS ? future : null;
     if (operator !== 'within') return null;
     return { problem: filterMessages.withinDate(), literal: text.replace(/within/i, 'after') };

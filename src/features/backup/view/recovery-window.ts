@@ -1,5 +1,6 @@
 /** Decides which points of an archive can be selected, and where the timeline draws them. */
 
+import { isPointReached } from '#core/filter/parse-time.ts';
 import type { SnapshotSummary, ArchiveOverview, ArchivePoint } from '../contract.ts';
 import { FOLLOWER_LAG_MS } from '../core/run-status.ts';
 
@@ -18,12 +19,13 @@ export function findNearestPoint(ranges: Ranges, atMs: number): ArchivePoint | n
 
 /**
  * Returns the point that restores the state at a time, or null if the time is outside the recovery window. The
- * point is never later than the time, because the user may be looking for the state before a mistake.
+ * point is never listed with a later time, because the user may be looking for the state before a mistake.
  */
 export function findPointAtTime(overview: ArchiveOverview, atMs: number): ArchivePoint | null {
   const { ranges, contents } = overview;
-  const range = ranges.findLast(({ from }) => from.atMs <= atMs);
+  const range = ranges.findLast(({ from }) => isPointReached(from.atMs, atMs));
   if (range === undefined) return null;
+  if (atMs < range.from.atMs) return range.from;
   if (atMs < range.to.atMs) return { atMs, zxid: null };
   const coveredMs = getCoveredUntilMs(overview);
   const isFollowed = overview.isBeingWritten && overview.lastError === null && coveredMs === overview.syncedMs;

@@ -18,10 +18,12 @@ import {
   evaluateFilterInSteps,
   hasExpressions,
   hasUnparsedFields,
+  isFutureClockTime,
   needsHiddenHash,
   type FilterCandidateNode,
   type FilterEvaluationContext,
 } from '#core/filter/matcher.ts';
+import { filterMessages } from '#core/messages/filter.ts';
 import { maskDigestHashes } from '#core/model/acl-comparison.ts';
 import { formatAcl } from '#core/model/acl.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -60,8 +62,8 @@ interface RunningSearch extends FindOptions {
 /**
  * Scans for the znodes that match the filter, and calls `onHit` for each one.
  *
- * @throws UsageError (KindsUnknown, NotInFile) if the source lacks the data that the filter needs, or any error of
- *   `scanSubtree`.
+ * @throws UsageError (KindsUnknown, NotInFile) if the source lacks the data that the filter needs, BadOptions for a
+ *   time of day in the future, or any error of `scanSubtree`.
  */
 export async function findMatchingNodes(
   context: ScanContext,
@@ -72,6 +74,8 @@ export async function findMatchingNodes(
 ): Promise<void> {
   const { source, counts } = context;
   const conditions = listFilterConditions(filter);
+  if (conditions.some((each) => 'moment' in each && isFutureClockTime(each.moment, filterContext)))
+    throw new UsageError('BadOptions', filterMessages.futureClockTime());
   if (
     !source.kinds &&
     conditions.some((each) => each.on === 'kind' && (each.kind === 'container' || each.kind === 'ttl'))

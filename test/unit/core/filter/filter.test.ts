@@ -283,7 +283,7 @@ describe('random filters', () => {
     const random = createSeededRandom(20);
     for (let round = 0; round < 2_000; round++) {
       const atMs = randomIntBelow(random, 2 ** 30) * 4_001;
-      expect(parseDateTime(new Date(atMs).toISOString())).toEqual({ atMs, local: false });
+      expect(parseDateTime(new Date(atMs).toISOString().slice(0, -1))).toBe(atMs);
     }
   });
 });

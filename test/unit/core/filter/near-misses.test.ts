@@ -30,6 +30,8 @@ test.each<[filter: string, problem: string, likely?: string]>([
   ['created before -30d', 'future', 'created before 30d'],
   ['not changed within -1 h', 'future', 'not changed within 1 h'],
   ['created before 2062-01-31', 'future'],
+  ['changed before 23:50', 'future', 'changed before yesterday 23:50'],
+  ['not changed after today 12:00:01', 'future', 'not changed after yesterday 12:00:01'],
   ['age > 1M', 'minutes', 'age > 30 d'],
   ['not changed within 6 M', 'minutes', 'not changed within 180 d'],
   ['created after 30d', 'afterDuration', 'created before 30d'],
@@ -146,3 +148,8 @@ test.each([
 ])('%s is accepted', (filter) => {
   expect([parseFilter(filter).problem, check(filter)]).toEqual([null, null]);
 });
+
+test.each(['changed before 12:00', 'changed before today', 'changed before yesterday 23:50'])(
+  '%s has passed, and is accepted',
+  (filter) => expect(check(filter)).toBeNull(),
+);

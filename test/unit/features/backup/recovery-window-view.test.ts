@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { describeArchive } from '#features/backup/core/archive-overview.ts';
 import type { Manifest } from '#features/backup/core/manifest.ts';
+import { createExportHistory } from '#features/backup/core/restore/archive-history.ts';
 import {
   findBaseSnapshot,
   findNearestPoint,
@@ -108,4 +109,26 @@ test('a log that spans snapshots is shared between them by its number of transac
   };
   const { snapshots } = describeWith({ snapshots: [first, second], logs: [spanning] });
   expect(snapshots.map(({ logBytes }) => logBytes)).toEqual([900, 100]);
+});
+
+test('the listed time of an export selects it, although the export has milliseconds', () => {
+  const times = [NOW_MS - 59_300, NOW_MS + 700];
+  const ranges = times.map((atMs) => ({ from: { zxid: null, atMs }, to: { zxid: null, atMs } }));
+  const points = times.map((timeMs, index) => ({
+    zxid: BigInt(index),
+    timeMs,
+    name: '',
+    completeExportMs: undefined,
+    getOmissions: () => null,
+  }));
+
+  for (const [typedMs, index] of [
+    [NOW_MS - 60_000, 0],
+    [NOW_MS - 1_000, 0],
+    [NOW_MS, 1],
+    [NOW_MS + 699, 0],
+  ] as const) {
+    expect(findPointAtTime({ ...overview, contents: 'exports', ranges }, typedMs)?.atMs).toBe(times[index]);
+    expect(createExportHistory(points, String).findZxidsAtTime(typedMs).firstZxid).toBe(BigInt(index));
+  }
 });

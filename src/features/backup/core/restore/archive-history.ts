@@ -1,6 +1,7 @@
 /** Finds the recovery point for a zxid or a time, and refuses one that the archive cannot reproduce. */
 
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
+import { isPointReached } from '#core/filter/parse-time.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { formatHexId, getZxidCounter } from '#core/model/zxid.ts';
 import type { RecordedHistory, RecordedPoint, TreeOmissions } from '#features/data-dir/core/ports.ts';
@@ -90,7 +91,7 @@ export class ArchiveHistory implements RecordedHistory {
   }
 
   findZxidsAtTime(atMs: number): { firstZxid: bigint; lastZxid: bigint } {
-    const index = this.#windows.findLastIndex((window) => getStartMs(window) <= atMs);
+    const index = this.#windows.findLastIndex((window) => isPointReached(getStartMs(window), atMs));
     const window = this.#windows[index];
     const next = this.#windows[index + 1]?.first;
     const endMs = Math.max(window?.last.timeMs ?? 0, next === undefined ? this.#currentUntilMs : 0);
@@ -197,7 +198,7 @@ export function createExportHistory(points: readonly ExportPoint[], formatTime: 
       throw createRefusal(formatHexId(zxid ?? 0n), { previous, next }, formatTime);
     },
     findZxidsAtTime(atMs) {
-      const point = points.findLast(({ timeMs }) => timeMs <= atMs);
+      const point = points.findLast(({ timeMs }) => isPointReached(timeMs, atMs));
       if (point === undefined)
         throw createRefusal(formatTime(atMs), { previous: undefined, next: points[0] }, formatTime);
       return { firstZxid: point.zxid, lastZxid: point.zxid };

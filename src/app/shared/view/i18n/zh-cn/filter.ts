@@ -19,7 +19,7 @@ export const filterMessages: TranslationOf<typeof en> = {
     size: '大小，例如 > 100 kB',
     when: '关键字 within、before 或 after',
     age: '比较符和时长，例如 > 30 d',
-    moment: '时长（如 10 min、2 h、30 d）或日期（如 2026-01-31）',
+    moment: '时长（如 10 min、2 h、30 d）或时间（如 2026-01-31、14:05、yesterday）',
     owner: '会话 ID（如 0x1000a1f3c5e0003）或客户端的 IP 地址',
     right: '权限：create、delete、read、write 或 admin',
     shorter: '不超过 2,000 个字符的筛选条件',

@@ -10,6 +10,7 @@ export const filter: BackendTranslations<typeof filterMessages> = {
     useLikely: '请改为 `{likely}`，或移除该条件',
     correct: '请修正或移除该条件',
     future: '表示未来的时间',
+    futureClockTime: '筛选条件中的时刻今天还未到。请在它前面加上 `yesterday` 或日期',
     minutes: '的单位是分钟，而不是月',
     afterDuration: '匹配的是较新的节点，而不是较旧的节点',
     withinDate: '还会匹配该日期之后的所有节点',
