@@ -156,6 +156,12 @@ export interface ReadOptions extends CallOptions {
   readonly watch?: Watcher | undefined;
   /** The znode's stat, if it was just read. A bulk or automatic read then needs no other, and a child list returns it. */
   readonly stat?: Stat | undefined;
+  /**
+   * Whether the path is the one on the server. Such a read must not set a watch.
+   *
+   * @internal
+   */
+  readonly ignoresChroot?: true;
 }
 export interface CreateOptions extends CallOptions {
   /** Defaults to PERSISTENT. */

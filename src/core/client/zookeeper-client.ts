@@ -253,7 +253,7 @@ export class ZooKeeperClient extends SessionView implements ZooKeeper {
     path: string,
     options: ReadOptions,
     watchKind: WatchKind,
-    serverPath = toServerPathWithChroot(this.chroot, path),
+    serverPath = options.ignoresChroot ? path : toServerPathWithChroot(this.chroot, path),
   ): Promise<Out> {
     const { watch: watcher } = options;
     return new Promise((resolve, reject) => {

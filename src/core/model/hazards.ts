@@ -143,15 +143,6 @@ export interface HazardFinding {
   readonly bytes?: number;
 }
 
-/** A job that reverts earlier writes restores the ACLs and values that the target had, and deletes only what those writes created. */
-export const REVERT_HAZARDS: readonly HazardKind[] = [
-  'widensAccess',
-  'opensParent',
-  'replacesSecret',
-  'deletesMost',
-  'writeFails',
-];
-
 export const listHazardOptions = (job: string): HazardOption[] =>
   (Object.keys(HAZARD_OPTIONS) as HazardOption[]).filter((option) =>
     HAZARD_OPTIONS[option].some((each) => each === job),

@@ -36,7 +36,7 @@ const RULES = {
   exposesValue: { isByRule: true, blocksPlan: true },
   aclHidden: { isByRule: true, blocksPlan: true, label: 'with a hidden ACL' },
   aclMasked: { blocksPlan: true },
-  kindDiffers: { blocksPlan: true },
+  kindDiffers: {},
   /** `leftOut` counts it, and so it is expected, only if an exclusion or a filter keeps the children. */
   hasChildren: { expected: 'always', blocksPlan: true, label: 'with remaining descendants' },
   writesFailed: { isByRule: true, label: 'not deleted because another write failed' },

@@ -142,6 +142,8 @@ export type JobSpec =
       readonly to: LiveSubtreeRef;
       /** The znodes to write. Null means all. */
       readonly only: readonly SelectedTransferZnode[] | null;
+      /** Whether `from` is the state before the writes of one session, and `only` the znodes that it wrote. */
+      readonly undoesSession?: boolean | undefined;
       /** Needed if `only` selects parts of znodes. Such a job must be reviewed, which ties it to the target's versions. */
       readonly copySettings?: SettingsCopier | undefined;
       /** Further checks of each new value, which need something that the engine lacks, such as the user's files. */

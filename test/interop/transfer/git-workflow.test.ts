@@ -307,18 +307,8 @@ class Workflow {
       ...created.filter((path) => path.split('/').some((name) => LITTER.includes(name))),
     ];
     if (skipsIgnored || caller === 'n') expect(strays).toEqual([]);
-    const named = (
-      caller === 'script' ? (/created: (.*)\. Use --skip/.exec(err)?.[1]?.split(', ') ?? []) : asked.split('\n')
-    ).map((line) => line.trim());
-    expect(
-      strays.filter(
-        (path) =>
-          !isBelowAny(
-            `${this.#root}/${path}`,
-            named.filter((line) => line !== ''),
-          ),
-      ),
-    ).toEqual([]);
+    const named = /system created: (.*?)\. Use --skip/.exec(caller === 'script' ? err : asked)?.[1]?.split(', ') ?? [];
+    expect(strays.filter((path) => !isBelowAny(`${this.#root}/${path}`, named))).toEqual([]);
     reached.stray += strays.length;
   }
 }

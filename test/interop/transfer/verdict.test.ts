@@ -3,7 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { connect } from '#hosts/library/client.ts';
+import { connect, CreateMode } from '#hosts/library/client.ts';
 import { createFolder } from '../../sim/review/command-line.ts';
 import { parseAclList } from '../../sim/undo/choices.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
@@ -124,6 +124,31 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
       expect([code, await readValues()]).toEqual([1, { a: 'new', b: 'old' }]);
     });
 
+    test('does not stop the restore of a filtered deletion', async () => {
+      await create({ a: '', 'a/old': 'one', b: '', 'b/old': 'two' });
+      const archive = join(world.home, 'archive.jsonl');
+      await run(['delete', ...at(), '--where', 'name = old', '--yes', '--archive', archive]);
+      await world.superuser.setACL(path('a'), parseAclList('world:anyone:r'), -1);
+
+      const { code } = await run(['import', archive, ...at(), '--policy', 'skip']);
+      expect([code, await readValues()]).toEqual([1, { a: '', b: '', 'b/old': 'two' }]);
+    });
+
+    test('is refused for an ephemeral target, unless the policy skips existing znodes', async () => {
+      await world.superuser.create(path('lock'), null, { mode: CreateMode.EPHEMERAL });
+      const command = importFiles({ lock: 'new', other: 'new' });
+      expect(await runJson([...command, ...OVERWRITE])).toMatchObject({ code: 2, error: 'PlanIncomplete' });
+      expect([(await run([...command, '--policy', 'skip'])).code, (await readValues())['other']]).toEqual([1, 'new']);
+    });
+
+    test('is shown before the question of an interactive console', async () => {
+      await create({ a: '', 'a/locked': 'new', 'a/open': 'new', b: '', 'b/open': 'old' });
+      await create({ 'b/locked': 'old' }, 'world:anyone:r');
+      const line = `cp -r -f --inherit-acl ${path('a')} ${path('b')}`;
+      const { out } = await runAtTerminal(['sh', world.address, '-c', line], ['n']);
+      expect([out, (await readValues())['b/open']]).toEqual([expect.stringMatching(/locked \(NoAuth/), 'old']);
+    });
+
     test.each([
       ['WRITE', { locked: 'new' }, OVERWRITE],
       ['CREATE', { 'locked/zknode.data': 'old', 'locked/extra': '', 'locked/new': '' }, OVERWRITE],
@@ -153,6 +178,34 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
         }
       },
     );
+  });
+
+  test('of an archive lets it restore its own ACLs, but not open a private parent with --no-acl', async () => {
+    await create({ private: '' }, PRIVATE);
+    await create({ 'private/key': 'secret' }, PRIVATE);
+    const archive = join(world.home, 'archive.jsonl');
+    await run(['delete', ...at('/private/key'), '--recursive', '--yes', '--archive', archive]);
+    const restore = ['import', archive, ...at('/private/key')];
+
+    expect(await runJson([...restore, '--no-acl'])).toMatchObject({ code: 2, error: 'AclNotAccepted' });
+    expect([(await run(restore)).code, (await readValues())['private/key']]).toEqual([0, 'secret']);
+  });
+
+  test('counts the deletions that only a server with skipACL allows, also if the job keeps going', async () => {
+    const lax = await startApacheStandalone({ config: { forceSync: 'no' }, jvm: ['-Dzookeeper.skipACL=yes'] });
+    const client = await connect(lax.connectString);
+    try {
+      await client.create('/app', null, { acl: parseAclList('world:anyone:r') });
+      for (const name of ['a', 'b', 'c']) await client.create(`/app/${name}`, null);
+      const folder = createFolder(world.home, { a: '' });
+
+      const { code, err } = await run(['import', folder, lax.connectString, '/app', ...MIRROR, '--keep-going']);
+      expect([code, err]).toEqual([2, expect.stringContaining('--yes')]);
+      expect((await client.getChildren('/app')).children).toHaveLength(3);
+    } finally {
+      await client.close();
+      await lax.stopAll();
+    }
   });
 
   describe('that is small', () => {
@@ -186,6 +239,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
       expect((await run(['sh', world.address, '-c', `setquota ${flag} 100 ${path('a')}`])).code).toBe(0);
       expect(getEnd(await runJson(importFiles({ 'a/b': '', 'a/c': '' }))).atomic).toBe(isAtomic);
       expect(getEnd(await runJson(importFiles({ b: '', c: '' }))).atomic).toBe(true);
+
+      const inChroot = ['import', createFolder(world.home, { d: '', e: '' }), world.address + world.root, '/a'];
+      expect(getEnd(await runJson(inChroot)).atomic).toBe(isAtomic);
+    });
+
+    test('is written in steps if the inherited ACLs make it too large', async () => {
+      const clients = Array.from({ length: 200 }, (_, index) => `ip:10.0.0.${index}:r`);
+      await create({ a: '' }, [PRIVATE, ...clients].join(','));
+      const { code, out } = await run(importFiles(numbered(300, ''), '/a'));
+      expect([code, out]).toEqual([0, expect.stringMatching(/written in steps, because .*too large/)]);
     });
   });
 
@@ -211,6 +274,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
         0,
         { [name]: broken },
       ]);
+    });
+
+    test('stops a set in a txn', async () => {
+      await create({ settings: '{"a":1}' });
+      const runTxn = (flag: string) =>
+        run(['sh', world.address, '--yes', '-c', `txn ${flag} "set ${path('settings')} {\\"a\\":1,}"`]);
+      const { code, err } = await runTxn('');
+      expect([code, err]).toEqual([2, expect.stringContaining('--no-check-syntax')]);
+      expect((await runTxn('--no-check-syntax')).code).toBe(0);
     });
 
     test.each([

@@ -4,7 +4,7 @@ import type { SessionIdentities } from '../../model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { getParentPath } from '../../model/znode-path.ts';
-import type { LiveSubtreeRef, ReviewSelection, SelectedTransferZnode, SubtreeRef } from '../api.ts';
+import type { JobOptions, LiveSubtreeRef, ReviewSelection, SelectedTransferZnode, SubtreeRef } from '../api.ts';
 import { createRestoreStrategy } from '../archive/strategies.ts';
 import { isConfigFormat } from '../../model/config-formats.ts';
 import {
@@ -38,8 +38,8 @@ import { describeWritesForReview, limitToReviewedWrites, measureWrites } from '.
 import type { ReviewedValues } from '../write/reviewed-values.ts';
 import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 import { guardTableVersions } from '../write/table-versions.ts';
-import { guardUnreadableTargets } from '../write/unreadable-targets.ts';
 import { guardUnstatedAcls } from '../write/unstated-acls.ts';
+import { guardUnwritableTargets } from '../write/unwritable-targets.ts';
 import type { ValueChecks } from '../write/value-guards.ts';
 import { WideningGuard } from '../write/widening-guard.ts';
 
@@ -48,7 +48,7 @@ import { WideningGuard } from '../write/widening-guard.ts';
  * - write: a job that sends its writes, or a dry run that leaves permissions to the server.
  * - atomic: a job whose plan fits in one transaction.
  * - plan, preview: a command's check before it writes, and its `--dry-run`. Both predict forbidden writes.
- * - review: lists the writes for the user. It predicts nothing, because a server with skipACL accepts every write.
+ * - review: lists the writes for the user. Without `planning` it predicts nothing, because skipACL allows every write.
  * - reviewed: makes the writes that the user has selected.
  */
 export type WriteMode =
@@ -107,18 +107,19 @@ function createDenialPredictor(
   session: SessionIdentities,
   copiesAcls: boolean,
 ): DeniedWritePredictor | null {
-  if (!predictsDenials(mode)) return null;
+  const planning = getPlanning(run, mode);
+  if (planning === undefined) return null;
 
-  // A preview sends no write request at all, and a job that keeps going is not refused for a prediction.
-  const mayRefuse = mode.kind === 'plan' && !run.hazards.accepts('writeFails');
+  const isPreview = planning === 'preview';
   return new DeniedWritePredictor({
     session,
     copiesAcls,
     overwrites: policyAllowsRemoval(policy),
-    isPreview: mode.kind === 'preview',
-    isDenied: mayRefuse
-      ? (path, permission) => probeDenial(run.endpoint(to), toAbsolutePath(to.path, path), permission)
-      : undefined,
+    isPreview,
+    // A preview sends no write request at all.
+    isDenied: isPreview
+      ? undefined
+      : (path, permission) => probeDenial(run.endpoint(to), toAbsolutePath(to.path, path), permission),
   });
 }
 
@@ -180,7 +181,11 @@ async function writePasses(
   return missing;
 }
 
-const predictsDenials = ({ kind }: WriteMode): boolean => kind === 'plan' || kind === 'preview';
+/** Returns undefined if the pass predicts no forbidden writes. The console's review is also the plan of its job. */
+function getPlanning({ options }: TransferJobRun, { kind }: WriteMode): JobOptions['planning'] {
+  if (kind === 'review') return options.planning;
+  return kind === 'plan' || kind === 'preview' ? kind : undefined;
+}
 
 async function readParentAcl(run: TransferJobRun, to: LiveSubtreeRef): Promise<readonly Acl[] | null> {
   const head = await new NodeReader(run.endpoint(to), true).readMetadata(getParentPath(to.path) ?? '/');
@@ -224,7 +229,7 @@ async function createStrategy(
   strategy = options.reviewedValues?.adapt(strategy) ?? strategy;
   strategy = options.valueChecks?.adapt(strategy, raise) ?? strategy;
   strategy = guardUnstatedAcls(strategy, options.privateValues, session, raise);
-  if (run.options.dryRun && policy !== 'skip') strategy = guardUnreadableTargets(strategy, raise);
+  if (run.options.dryRun && policy !== 'skip') strategy = guardUnwritableTargets(strategy, raise);
   if (run.options.acl) return strategy;
   return run.options.openAcl === true ? guardOpenAcls(strategy, raise) : guardInheritedAcls(strategy, raise);
 }
@@ -248,7 +253,8 @@ function readPairs(
   // not copied. The ACL comes with the stat, so it costs no request.
   const savesAcl = run.deps.before !== null || options.privateValues !== null || (removeExtra && run.options.dryRun);
   const inheritsAcls = !run.options.acl && run.options.openAcl !== true;
-  const acl = (run.options.acl && source.acls) || savesAcl || inheritsAcls || predictsDenials(options.mode);
+  const predictsDenials = getPlanning(run, options.mode) !== undefined;
+  const acl = (run.options.acl && source.acls) || savesAcl || inheritsAcls || predictsDenials;
   // A change archive names the znodes to delete, so the rest of the target is never read.
   const pairs =
     removeExtra && file?.metadata.changes === undefined

@@ -6,7 +6,7 @@
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { Atomicity } from '../../model/atomicity.ts';
-import { REVERT_HAZARDS, type HazardKind } from '../../model/hazards.ts';
+import type { HazardKind } from '../../model/hazards.ts';
 import { isMostOfTarget } from '../../model/mass-deletion.ts';
 import type { HazardAnswer, JobNodeResult, SelectedTransferZnode, JobSpec } from '../api.ts';
 import { getResumedKeyLayout, warnAboutKeys } from '../config-files/job-rules.ts';
@@ -150,17 +150,31 @@ async function openSource(run: TransferJobRun, spec: CopySpec, checkpoint: JobCh
 
   const decideStrayFiles = await excludeStrayFiles(run, opened, [from, to], spec.review !== undefined);
   await validateSource(run, opened, { ...spec, only });
-  if (!run.hazards.asks) run.hazards.accept(listExemptHazards(run, spec, opened));
+  run.hazards.accept(listExemptHazards(run, spec, opened));
   if (!isResumed) await warnAboutKeys(run, opened, only, to.path, { ...spec, trimLists });
   return { opened, only, scope, exclusions, trimLists, decideStrayFiles };
 }
 
-/** Returns the hazards that need no option in a script. A restore and a resumed job do what they can. */
-function listExemptHazards(run: TransferJobRun, { from }: CopySpec, { file }: OpenedSubtree): readonly HazardKind[] {
-  if (file?.metadata.changes !== undefined) return REVERT_HAZARDS;
+/** Returns the hazards that need no consent. A restore and a resumed job do what they can. */
+function listExemptHazards(run: TransferJobRun, spec: CopySpec, { file }: OpenedSubtree): HazardKind[] {
+  const { from, undoesSession } = spec;
+  if (undoesSession === true || file?.metadata.changes !== undefined) return listRevertHazards(run);
+
   const isPastState = from.kind === 'live' && from.source.asOfMs !== undefined;
-  return isPastState || run.resumed ? ['writeFails'] : [];
+  const restoresDeletion = file?.metadata.deletion !== undefined;
+  return isPastState || restoresDeletion || run.resumed ? ['writeFails'] : [];
 }
+
+/**
+ * A job that reverts earlier writes restores the values that the target had, and also its ACLs unless it ignores them.
+ * It deletes only what those writes created, which a terminal still asks about.
+ */
+const listRevertHazards = ({ options, hazards }: TransferJobRun): HazardKind[] => [
+  'replacesSecret',
+  'writeFails',
+  ...(options.acl ? (['widensAccess', 'opensParent'] as const) : []),
+  ...(hazards.asks ? [] : (['deletesMost'] as const)),
+];
 
 /** Sets up the guards and the counters, which the plan and the writes share. */
 async function prepareCopy(
@@ -415,6 +429,7 @@ async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<Check
     return null;
   }
 
+  let { decideStrayFiles } = copy;
   for (;;) {
     const { plan, dryRun } = await makePlan(run, copy, !isEmpty || file === undefined);
     if (await copy.spec.watch?.needsAnotherPlan()) continue;
@@ -422,7 +437,9 @@ async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<Check
     const answer = await settlePlan(run, dryRun);
     if (answer === null) return plan;
 
-    copy.decideStrayFiles?.(answer === 'avoid');
+    // Only the first question is about stray files.
+    decideStrayFiles?.(answer === 'avoid');
+    decideStrayFiles = null;
     if (answer === 'accept') return { hasCountersToKeep: plan.hasCountersToKeep, atomicity: plan.atomicity };
   }
 }

@@ -3,7 +3,7 @@
  * znodes again after a conflict. It falls back to single writes if the multi keeps failing.
  */
 
-import type { Atomicity } from '../../model/atomicity.ts';
+import { getMaxMultiBytes, type Atomicity } from '../../model/atomicity.ts';
 import { HazardRefusal } from '../../model/hazard-refusal.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import { isUnwritable } from '../../model/skip-reasons.ts';
@@ -19,6 +19,7 @@ import {
 import { createConflictError } from './decide.ts';
 import { KEPT_EXTRA_ZNODE } from './extra-znodes.ts';
 import { describeUnwritable } from './node-reports.ts';
+import { computeWriteRequestBytes } from './perform-write.ts';
 import type { NodeWriteReport, WritePlanStep, WriteStep, ZnodeRereadResult } from './plan.ts';
 
 const MAX_CONFLICTS = 3;
@@ -66,6 +67,7 @@ class PlannedTransaction {
     for (let conflicts = 1; ; conflicts++) {
       if (this.#isIncomplete) return 'incomplete';
       if (this.#writes.some((step) => toMultiOp(step) === null)) return 'acl';
+      if (await this.#isTooLarge()) return 'size';
 
       const result = await sendMulti(deps, this.#writes, this.#state);
       if (result.kind === 'applied') {
@@ -106,6 +108,14 @@ class PlannedTransaction {
 
   get #keepsGoing(): boolean {
     return this.#deps.run.hazards.accepts('writeFails');
+  }
+
+  /** The plan has measured the source's ACLs, but a new znode may inherit a longer one. */
+  async #isTooLarge(): Promise<boolean> {
+    const { endpoint } = this.#deps;
+    const { chroot } = await endpoint.client();
+    const bytes = this.#writes.reduce((sum, { path, act }) => sum + computeWriteRequestBytes(chroot + path, act), 0);
+    return bytes > getMaxMultiBytes(endpoint.juteMaxBuffer);
   }
 
   async #collect(plan: AsyncIterable<readonly WritePlanStep[]>): Promise<void> {

@@ -1,5 +1,6 @@
 /** Follows the plan of an import or a copy, and decides whether the job can be one transaction. */
 
+import { toServerPathWithChroot } from '../../client/chroot.ts';
 import { findMultiObstacle, getMaxMultiBytes, type Atomicity } from '../../model/atomicity.ts';
 import { isKeeperError } from '../../model/errors.ts';
 import { getQuotaLimitsPath, parseQuota, QUOTA_ROOT } from '../../model/quota-nodes.ts';
@@ -8,9 +9,10 @@ import { joinPath, listPathsFromRoot } from '../../model/znode-path.ts';
 import type { JobNodeResult, LiveSubtreeRef } from '../api.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { TransferJobRun } from '../run.ts';
-import { NodeReader } from '../walk/node-reader.ts';
 
 const HARD_LIMITS = ['countHardLimit', 'byteHardLimit'];
+/** Quotas are stored by their paths on the server, and also bind a session with a chroot. */
+const ON_SERVER = { ignoresChroot: true } as const;
 
 export class AtomicityCheck {
   readonly #run: TransferJobRun;
@@ -27,7 +29,7 @@ export class AtomicityCheck {
     this.#to = to;
     this.#keepCounters = keepCounters;
     this.#room = getMaxMultiBytes(run.endpoint(to).juteMaxBuffer);
-    this.#hasQuotas = hasAnyQuota(run.endpoint(to));
+    this.#hasQuotas = hasAnyQuota(run.endpoint(to)).catch(assumeHardQuota);
     // The plan reports the same connection error, and then nobody awaits this one.
     this.#hasQuotas.catch(() => undefined);
   }
@@ -62,16 +64,15 @@ export class AtomicityCheck {
     if (this.#writes.length < 2 || !(await this.#hasQuotas)) return 'atomic';
 
     const grown = this.#writes.filter(({ action }) => action !== 'remove');
-    const paths = new Set(grown.flatMap(({ path }) => listPathsFromRoot(toAbsolutePath(this.#to.path, path))));
-    return (await hasHardQuota(endpoint, paths, '/')) ? 'quota' : 'atomic';
+    const root = toServerPathWithChroot((await endpoint.client()).chroot, this.#to.path);
+    const paths = new Set(grown.flatMap(({ path }) => listPathsFromRoot(toAbsolutePath(root, path))));
+    return (await hasHardQuota(endpoint, paths, '/').catch(assumeHardQuota)) ? 'quota' : 'atomic';
   }
 }
 
-/** A session with a chroot cannot see the quotas. */
 async function hasAnyQuota(endpoint: TransferEnsembleConnection): Promise<boolean> {
-  if ((await endpoint.client()).chroot.length > 1) return false;
-  const head = await new NodeReader(endpoint, false).readMetadata(QUOTA_ROOT);
-  return head.absent === null && head.stat.numChildren > 0;
+  const { stat } = await endpoint.read((client) => client.exists(QUOTA_ROOT, ON_SERVER));
+  return stat !== null && stat.numChildren > 0;
 }
 
 /** Follows the tree of quotas from `path` down, along the given paths. */
@@ -81,10 +82,7 @@ async function hasHardQuota(
   path: string,
 ): Promise<boolean> {
   const quotaPath = path === '/' ? QUOTA_ROOT : QUOTA_ROOT + path;
-  const listed = await new NodeReader(endpoint, false).readChildren(quotaPath);
-  if (listed.absent !== null) return false;
-
-  const names = Array.from({ length: listed.names.count }, (_, index) => listed.names.at(index));
+  const { children: names } = await endpoint.read((client) => client.getChildren(quotaPath, ON_SERVER));
   const limitsPath = getQuotaLimitsPath(path);
   if (names.some((name) => joinPath(quotaPath, name) === limitsPath) && (await isHardLimit(endpoint, limitsPath)))
     return true;
@@ -95,13 +93,12 @@ async function hasHardQuota(
 }
 
 async function isHardLimit(endpoint: TransferEnsembleConnection, limitsPath: string): Promise<boolean> {
-  try {
-    const limits = parseQuota((await endpoint.read((client) => client.getData(limitsPath))).data);
-    return HARD_LIMITS.some((name) => (limits.get(name) ?? -1) >= 0);
-  } catch (error) {
-    if (isKeeperError(error, 'NoNode')) return false;
-    // A limit that cannot be read may be a hard one.
-    if (isKeeperError(error, 'NoAuth')) return true;
-    throw error;
-  }
+  const limits = parseQuota((await endpoint.read((client) => client.getData(limitsPath, ON_SERVER))).data);
+  return HARD_LIMITS.some((name) => (limits.get(name) ?? -1) >= 0);
+}
+
+/** A quota that cannot be read, or that changes meanwhile, may be a hard one. */
+function assumeHardQuota(error: unknown): true {
+  if (isKeeperError(error, 'NoAuth') || isKeeperError(error, 'NoNode')) return true;
+  throw error;
 }

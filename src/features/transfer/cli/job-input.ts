@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { Readable } from 'node:stream';
 import { UsageError } from '#core/model/errors.ts';
 import type { ConsistencyMode } from '#core/model/export-consistency.ts';
-import { listAcceptedHazards, REVERT_HAZARDS, type AcceptingOption, type HazardKind } from '#core/model/hazards.ts';
+import { listAcceptedHazards, type AcceptingOption, type HazardKind } from '#core/model/hazards.ts';
 import { Trash } from '#platform/files/trash.ts';
 import { wrapOutputWithDraft } from '#platform/transfer/draft-output.ts';
 import { createFolderExportOutput, rejectNonEmptyFolder } from '#platform/transfer/folder-output.ts';
@@ -63,9 +63,7 @@ export function listCommandAcceptances(command: TransferCommand): HazardKind[] {
   if ('yes' in task && task.yes === true) options.push('--yes');
   if ('skipIgnored' in task && task.skipIgnored === false) options.push('--no-skip-ignored');
   if (!isSavingUndecided(command)) options.push('--save-large');
-
-  const undoesSession = task.verb === 'copy' && task.from.past?.undoSession !== undefined;
-  return [...listAcceptedHazards(options), ...(undoesSession ? REVERT_HAZARDS : [])];
+  return listAcceptedHazards(options);
 }
 
 /**
@@ -106,6 +104,7 @@ export async function prepareTransferJobSpec(
         from: past?.side ?? (await openSide(task.from, openSource)),
         to: await openTarget(task.to),
         only: past?.only ?? null,
+        undoesSession: task.verb === 'copy' && task.from.past?.undoSession !== undefined,
         ...pickWriteOptions(task),
         archive,
       };

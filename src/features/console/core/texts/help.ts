@@ -39,7 +39,7 @@ export const CONSOLE_HELP_TEXTS_EN = {
   'help.delete': 'Deletes a znode that has no children.\n  -v  delete only if the znode has this version',
   'help.rm': 'Deletes one or more znodes that have no children. Use "deleteall" to delete subtrees.',
   'help.txn':
-    'Applies several operations atomically in one multi request.\nExample: txn "check /a 3" "set /a x" "delete /b"',
+    'Applies several operations atomically in one multi request.\n  --no-check-syntax  as for set\nExample: txn "check /a 3" "set /a x" "delete /b"',
   'help.check': 'Checks that a znode has the given version, and fails otherwise.',
   'help.undo':
     'Undoes the last change made in this console, or the operation with the given ID.\n  --list [PATH]     list the operations and their IDs\n  --overwrite       also overwrite changes that were made after the operation\n  --partial         undo as much of a transaction as possible\n  --accept-acl      also restore a private value whose znode has more readers now, or substitute a hidden ACL\n  --accept-table-version  undo an overwrite even if that leaves the versions of a ClickHouse table unequal\n  --confirm-target  undo here, although the operation ran on other servers\n  --keep-counters, --no-keep-counters  keep all sequence counters without a limit, or none',

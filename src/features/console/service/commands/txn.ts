@@ -112,6 +112,6 @@ async function check(call: CommandInvocation): Promise<void> {
 }
 
 export const multiTransactionConsoleCommands: ConsoleCommandGroup = {
-  txn: { usage: 'command...', aliases: ['multi'], needs: 'write', run: txn },
+  txn: { usage: '[--no-check-syntax] command...', aliases: ['multi'], needs: 'write', run: txn },
   check: { usage: 'path version', run: check },
 };

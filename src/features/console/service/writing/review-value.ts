@@ -80,9 +80,10 @@ export async function reviewNewValue(
 
 const stopsScript = ({ kind }: HazardFinding): boolean => HAZARDS[kind].effect === 'stops';
 
-/** Only `set` takes a whole value from the user, and has the flag. An edit of one field keeps the syntax valid. */
+/** Only `set` and `txn` replace a whole value with the user's, and have the flag. An edit of one field keeps the syntax valid. */
 async function findSyntaxHazards(call: CommandInvocation, write: SyntaxCheckedWrite): Promise<HazardFinding[]> {
-  if (call.name !== 'set' || call.args.has('--field') || call.args.isEnabled('--no-check-syntax')) return [];
+  const takesValue = call.name === 'txn' || (call.name === 'set' && !call.args.has('--field'));
+  if (!takesValue || call.args.isEnabled('--no-check-syntax')) return [];
 
   const findSyntaxHazard = await call.host.tools.loadSyntaxCheck();
   const found = await findSyntaxHazard(write);
