@@ -161,7 +161,7 @@ export interface ReadOptions extends CallOptions {
    *
    * @internal
    */
-  readonly ignoresChroot?: true;
+  readonly ignoresChroot?: true | undefined;
 }
 export interface CreateOptions extends CallOptions {
   /** Defaults to PERSISTENT. */

@@ -76,8 +76,8 @@ export class PolicyClient extends ZooKeeperClient {
       : send();
   }
 
-  async #readStat(path: string, { signal, isWithdrawn, watch }: ReadOptions): Promise<Stat> {
-    const { stat } = await this.exists(path, { signal, isWithdrawn, watch });
+  async #readStat(path: string, { signal, isWithdrawn, watch, ignoresChroot }: ReadOptions): Promise<Stat> {
+    const { stat } = await this.exists(path, { signal, isWithdrawn, watch, ignoresChroot });
     if (stat === null) throw new KeeperError(ErrorCode.NoNode, path);
     return stat;
   }

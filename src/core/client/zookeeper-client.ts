@@ -243,7 +243,7 @@ export class ZooKeeperClient extends SessionView implements ZooKeeper {
       this.callWithWatch(kind, path, size ? { ...options, ...size } : options, watchKind);
     if (this.readPolicy.backoff.restriction === null || (options.replyBytes ?? options.childCount) !== undefined)
       return send();
-    return this.exists(path, { signal: options.signal }).then(({ stat }) =>
+    return this.exists(path, { signal: options.signal, ignoresChroot: options.ignoresChroot }).then(({ stat }) =>
       send(watchKind === 'child' ? { childCount: stat?.numChildren } : { replyBytes: stat?.dataLength }),
     );
   }

@@ -96,6 +96,9 @@ function effectiveEntries(acl: readonly Acl[]): readonly Acl[] {
 function findUncoveredEntries(acl: readonly Acl[], other: readonly Acl[]): Acl[] {
   const uncovered = new Map<string, Acl>();
   for (const { perms, id } of effectiveEntries(acl)) {
+    // This spares an inherited list of addresses from being parsed for each pair of its entries.
+    if (other.some((entry) => entry.perms === perms && equalIds(entry.id, id))) continue;
+
     const key = `${id.scheme}:${id.id}`;
     const missing = (perms & ~getGrantedPerms(other, id)) | (uncovered.get(key)?.perms ?? 0);
     if (missing !== 0) uncovered.set(key, { perms: missing, id });

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { connect, CreateMode } from '#hosts/library/client.ts';
 import { createFolder } from '../../sim/review/command-line.ts';
+import { toDigestId } from '../../sim/review/model.ts';
 import { parseAclList } from '../../sim/undo/choices.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
@@ -130,7 +131,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
       await run(['delete', ...at(), '--where', 'name = old', '--yes', '--archive', archive]);
       await world.superuser.setACL(path('a'), parseAclList('world:anyone:r'), -1);
 
-      const { code } = await run(['import', archive, ...at(), '--policy', 'skip']);
+      const { code } = await run(['import', archive, ...at(), '--policy', 'skip', '--accept-acl']);
       expect([code, await readValues()]).toEqual([1, { a: '', b: '', 'b/old': 'two' }]);
     });
 
@@ -245,7 +246,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
     });
 
     test('is written in steps if the inherited ACLs make it too large', async () => {
-      const clients = Array.from({ length: 200 }, (_, index) => `ip:10.0.0.${index}:r`);
+      const clients = Array.from({ length: 10 }, (_, index) => `${toDigestId(`${'u'.repeat(200)}${index}:pw`)}:r`);
       await create({ a: '' }, [PRIVATE, ...clients].join(','));
       const { code, out } = await run(importFiles(numbered(300, ''), '/a'));
       expect([code, out]).toEqual([0, expect.stringMatching(/written in steps, because .*too large/)]);

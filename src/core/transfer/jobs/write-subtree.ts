@@ -229,7 +229,8 @@ async function createStrategy(
   strategy = options.reviewedValues?.adapt(strategy) ?? strategy;
   strategy = options.valueChecks?.adapt(strategy, raise) ?? strategy;
   strategy = guardUnstatedAcls(strategy, options.privateValues, session, raise);
-  if (run.options.dryRun && policy !== 'skip') strategy = guardUnwritableTargets(strategy, raise);
+  const isWhole = run.options.dryRun || mode.kind === 'atomic';
+  if (isWhole && policy !== 'skip') strategy = guardUnwritableTargets(strategy, raise);
   if (run.options.acl) return strategy;
   return run.options.openAcl === true ? guardOpenAcls(strategy, raise) : guardInheritedAcls(strategy, raise);
 }
