@@ -126,16 +126,16 @@ class PlannedTransaction {
 
       for (const step of steps.filter((each) => each.kind === 'note')) {
         hooks.onSettled(step, step.note);
-        this.#checkSkipped(toAbsolutePath(root, step.relative), step.note, step.leftOut);
+        this.#checkSkipped(toAbsolutePath(root, step.relative), step.note, isUnwritable(step.note, step.leftOut));
       }
       await run.step();
     }
   }
 
   /** The plan had no conflict and no impossible write, so another client has caused this one. */
-  #checkSkipped(path: string, report: NodeWriteReport, isLeftOut: boolean): void {
+  #checkSkipped(path: string, report: NodeWriteReport, isImpossible: boolean): void {
     if (report.action === 'fail' && report.reason === 'exists') throw createConflictError(path, report.differences);
-    if (!isUnwritable(report, isLeftOut)) return;
+    if (!isImpossible) return;
 
     if (!this.#keepsGoing)
       throw new HazardRefusal([{ kind: 'writeFails', count: 1, paths: [path], details: [describeUnwritable(report)] }]);
@@ -156,7 +156,8 @@ class PlannedTransaction {
 
     this.#writes = checks.filter(({ look }) => look.outcome === null).map(({ step }) => step);
     const settled = checks.flatMap(({ step, look }) => this.#applyRecheck(step, look));
-    for (const { path, report } of settled) this.#checkSkipped(path, report, false);
+    for (const { path, report } of settled)
+      this.#checkSkipped(path, report, isUnwritable(report) || report.reason === 'kindDiffers');
   }
 
   /** Updates the write. If it is no longer needed or allowed, returns its result. */

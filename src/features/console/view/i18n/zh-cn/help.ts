@@ -40,7 +40,8 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'help.edit': '使用 $VISUAL 或 $EDITOR 编辑解码后的节点数据，如有修改则写回。',
     'help.delete': '删除节点（节点不能有子节点）。\n  -v  仅当版本匹配时删除',
     'help.rm': '删除一个或多个叶子节点。删除子树请使用“deleteall”。',
-    'help.txn': '通过一个 multi 请求原子执行多个操作。\n  --no-check-syntax  与 set 的同名选项相同\n示例：txn "check /a 3" "set /a x" "delete /b"',
+    'help.txn':
+      '通过一个 multi 请求原子执行多个操作。\n  --no-check-syntax  与 set 的同名选项相同\n示例：txn "check /a 3" "set /a x" "delete /b"',
     'help.check': '检查节点版本，不匹配时报错。',
     'help.undo':
       '撤销当前控制台的上一次写操作，或指定 ID 的操作。\n  --list [路径]     列出操作及 ID\n  --overwrite       同时覆盖该操作之后发生的变更\n  --partial         尽可能撤销事务中的其余部分\n  --accept-acl      即使节点现在可被更多用户读取，也恢复私有值；或替代被隐藏的 ACL\n  --accept-table-version  即使 ClickHouse 表的版本号将不一致，也撤销覆盖\n  --confirm-target  即使该操作是在其他服务器上执行的，也在此处撤销\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
