@@ -24,6 +24,8 @@ import type { NodeWriteReport, WritePlanStep, WriteStep, ZnodeRereadResult } fro
 
 const MAX_CONFLICTS = 3;
 
+const isEphemeral = ({ reason }: NodeWriteReport): boolean => reason === 'ephemeral' || reason === 'kindDiffers';
+
 /** Makes writes one by one, and resolves when all have their outcome. */
 type WriteInStepsFn = (steps: readonly WriteStep[]) => Promise<void>;
 
@@ -157,7 +159,7 @@ class PlannedTransaction {
     this.#writes = checks.filter(({ look }) => look.outcome === null).map(({ step }) => step);
     const settled = checks.flatMap(({ step, look }) => this.#applyRecheck(step, look));
     for (const { path, report } of settled)
-      this.#checkSkipped(path, report, isUnwritable(report) || report.reason === 'kindDiffers');
+      this.#checkSkipped(path, report, isUnwritable(report) || isEphemeral(report));
   }
 
   /** Updates the write. If it is no longer needed or allowed, returns its result. */
