@@ -16,6 +16,7 @@ import { createLensesFeature } from '#features/lenses/service/register.ts';
 import { createBackend as createOverviewFeature } from '#features/overview/service/register.ts';
 import { createBackend as createSearchFeature } from '#features/search/service/register.ts';
 import { VIEWER_ACCESS } from '#hosts/web/viewer-access.ts';
+import { createLocalEnsembleOptions } from '../../support/local-ensemble-options.ts';
 import {
   createMemoryDocumentStore,
   createProfileDraft,
@@ -217,6 +218,24 @@ test('the stored sample of shared connections opens', async () => {
     stores: { 'shared-connections': createMemoryDocumentStore({ kind: 'document', value }) },
   });
   expect(await h.call('sharing.list', {})).toEqual(['3f9a1c07b2d84e65']);
+});
+
+test("a viewer's route to a local ensemble reaches only that ensemble's servers", async () => {
+  const { services, call } = createServiceHarness();
+  const local = await call('localEnsemble.create', createLocalEnsembleOptions());
+  const typed = await call('profiles.save', createProfileDraft({ name: 'typed' }));
+  const directories: (string | undefined)[] = [];
+  const viewers = createViewerServices(services, VIEWER_ACCESS, [], ({ localEnsembleDirectory }) => {
+    directories.push(localEnsembleDirectory);
+    return { transport: services.graph.ports.transport, close: () => Promise.resolve() };
+  });
+  const dispatcher = createCallDispatcher(viewers);
+
+  for (const profileId of [local.profileId, typed.id]) {
+    await call('sharing.set', { profileId, isShared: true });
+    await dispatcher.call('call', 'connections.open', { profileId });
+  }
+  expect(directories).toEqual([`/data/${local.ensembleId}`, undefined]);
 });
 
 test('in a random sequence, a session lasts exactly while a window shows it', async () => {

@@ -9,6 +9,7 @@ import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { ConnectionProfile } from '../../connections/contract/connections.ts';
+import { findLocalEnsembleDirectory } from '../../connections/service/profiles/local-ensemble-directory.ts';
 import type {
   CommandName,
   CommandParams,
@@ -36,6 +37,9 @@ export interface ViewerAccess {
   readonly events: { readonly [N in EventName]?: true | ((payload: EventPayload<N>) => EventPayload<N>) };
 }
 
+/** The directories of the shared local ensembles, by the name of their connection. Viewers never see them. */
+type LocalDirectories = Map<string, string>;
+
 const createDenial = (): UsageError => new UsageError('ViewOnly', serviceMessages.viewOnly());
 const ignore = (): Promise<void> => Promise.resolve();
 function deny(): never {
@@ -45,6 +49,7 @@ function deny(): never {
 function createViewerPorts(
   { ports, sharing }: SharedBackendServices,
   openRoute: PlatformAdapters['openRoute'],
+  localDirectories: LocalDirectories,
 ): PlatformAdapters {
   const { app, secrets, transport, resolver, hash, digests, clock, random, logger, kerberos, kubernetes, askServer } =
     ports;
@@ -83,7 +88,10 @@ function createViewerPorts(
       remove: ignore,
     },
     transfer: { tools: ports.transfer.tools, files, jobs: folder, history: folder },
-    ...(openRoute && { openRoute: ({ name, access, secrets }) => openRoute({ name, access, secrets }) }),
+    ...(openRoute && {
+      openRoute: ({ name, access, secrets }) =>
+        openRoute({ name, access, secrets, localEnsembleDirectory: localDirectories.get(name) }),
+    }),
     // Opening a connection again must neither refill its budget nor forget a lost server.
     getScheduler(profileId) {
       const known = schedulers.get(profileId);
@@ -112,8 +120,22 @@ const toViewerProfile = ({ isConfigured: _isConfigured, ...profile }: Connection
   lastOpenedMs: null,
 });
 
+async function updateLocalDirectories(
+  directories: LocalDirectories,
+  { ports }: SharedBackendServices,
+  profiles: readonly ConnectionProfile[],
+): Promise<void> {
+  const found = await Promise.all(profiles.map((profile) => findLocalEnsembleDirectory(ports.openStore, profile)));
+  directories.clear();
+  for (const [at, { name }] of profiles.entries()) if (found[at] !== undefined) directories.set(name, found[at]);
+}
+
 /** Keeps the viewers' connections equal to the shared ones. Returns a function that waits for the latest update. */
-function followOwner(owner: SharedBackendServices, viewer: SharedBackendServices): () => Promise<void> {
+function followOwner(
+  owner: SharedBackendServices,
+  viewer: SharedBackendServices,
+  localDirectories: LocalDirectories,
+): () => Promise<void> {
   // An edit may have changed only a password, which the profile does not show.
   const editedIds = new Set<string>();
   async function update(): Promise<void> {
@@ -127,6 +149,7 @@ function followOwner(owner: SharedBackendServices, viewer: SharedBackendServices
       await viewer.profiles.remove(id);
       await viewer.connections.closeByProfile(id);
     }
+    await updateLocalDirectories(localDirectories, owner, shared);
     await viewer.profiles.addWithIds(shared.map(toViewerProfile));
     const { theme, language } = await owner.settings.get();
     const shown = await viewer.settings.get();
@@ -158,8 +181,9 @@ export function createViewerServices(
   features: readonly BackendFeature[],
   openRoute?: PlatformAdapters['openRoute'],
 ): AppServices {
-  const services = createServices(createViewerPorts(owner.graph, openRoute), features);
-  const waitForUpdate = followOwner(owner.graph, services.graph);
+  const localDirectories: LocalDirectories = new Map();
+  const services = createServices(createViewerPorts(owner.graph, openRoute, localDirectories), features);
+  const waitForUpdate = followOwner(owner.graph, services.graph, localDirectories);
   const handlers = Object.entries(access.calls).map(([name, rule]): [string, CommandHandler<CommandName>] => {
     const handler = services.handlers[name as CommandName] as CommandHandler<CommandName>;
     if (rule === true) return [name, handler];
