@@ -7,6 +7,7 @@ import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import { jobToConsoleCommand } from '#app/shared/view/components/base/job-command.ts';
 import { reviewTransfer } from '#app/tree/view/stores/paste.ts';
+import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { click, fill, findControl, isDisabled, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
@@ -47,6 +48,23 @@ test.each([
   await review(kind, from, to);
   await findControl(/to confirm/);
   expect(await isDisabled(/^(Copy|Move) \d/)).toBe(true);
+});
+
+test.each([true, false])('a copy leaves its tab open only if its source changes meanwhile: %s', async (isChanging) => {
+  const { ensemble, connectionId } = await review('copy', '/tree', '/new');
+  let added = 0;
+  ensemble.before = (_operation, path) => {
+    if (isChanging && path?.startsWith('/tree')) ensemble.put(`/tree/job-${added++}`);
+  };
+  await fill(/to confirm/, 'new');
+  await click(/^Copy 2 /);
+  (document.activeElement as HTMLElement).blur();
+
+  const findJob = () => useJobsStore().list.find(({ dryRun }) => !dryRun);
+  await waitFor(() => expect(findJob()?.state).toBe('done'));
+  expect(findJob()?.mayMixStates).toBe(isChanging || undefined);
+  await waitFor(() => expect(useTreeStore().of(connectionId).cursor.value).toBe('/new'));
+  expect(useWorkbenchStore().activeTab(connectionId)).toBe(isChanging ? `activity:${findJob()?.jobId}` : '/new');
 });
 
 test('a move mentions containers and TTLs without a warning', async () => {

@@ -12,7 +12,7 @@ const MAX_PATHS = 5;
 
 /** The window shows the other kinds in a review or a dialog before it starts the job. */
 const UNDECIDED_IN_WINDOW: readonly HazardKind[] = ['hiddenAcl', 'deletesMostFiles'];
-const DECIDED_IN_WINDOW = HAZARD_KINDS.filter((kind) => !UNDECIDED_IN_WINDOW.includes(kind));
+export const DECIDED_IN_WINDOW = HAZARD_KINDS.filter((kind) => !UNDECIDED_IN_WINDOW.includes(kind));
 
 export class HazardGate {
   /** A job shares this set with its plans. */

@@ -282,6 +282,8 @@ export const TransferJob = v.object({
   changed: CountSchema,
   zxidBefore: v.nullable(Int64Schema),
   zxidAfter: v.nullable(Int64Schema),
+  /** Set if a copy or an export may show a state of its source that never existed. */
+  mayMixStates: v.optional(v.literal(true)),
   /** Present after an export that tried to be consistent. */
   consistency: v.optional(
     v.variant('consistent', [

@@ -97,6 +97,7 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
     changed: end.changed,
     zxidBefore: end.zxidBefore,
     zxidAfter: end.zxidAfter,
+    ...(end.mayMixStates && { mayMixStates: true }),
     ...(end.consistency !== undefined && { consistency: end.consistency }),
     ...(end.cautions !== undefined && { cautions: [...end.cautions] }),
     ...(end.warnings !== undefined && { warnings: [...end.warnings] }),

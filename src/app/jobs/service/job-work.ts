@@ -6,6 +6,7 @@ import { isJournaledJob } from './job-journal.ts';
 import { exportFileMessages } from '#core/messages/export-file.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { DECIDED_IN_WINDOW } from '#core/transfer/hazard-gate.ts';
 import { addRelativePatterns, isValidExcludePattern } from '#core/transfer/exclusions.ts';
 import { pickWriteOptions } from '#core/transfer/options.ts';
 import { copyStoredSettings } from '#core/transfer/values/copy-settings.ts';
@@ -87,7 +88,15 @@ export function replaceConnectionIds<W extends AnyTransferJobSpec>(
 /** Returns the engine options that apply to every kind of job. */
 export function toJobOptions(work: TransferJobSpec, dryRun: boolean, nodesPerSecondMax: number | null): JobOptions {
   const acl = work.kind === 'setAcl' || work.acl;
-  const options = { dryRun, ephemerals: work.ephemerals, acl, nodesPerSecondMax, isUndoable: isJournaledJob(work) };
+  const options = {
+    dryRun,
+    ephemerals: work.ephemerals,
+    acl,
+    nodesPerSecondMax,
+    isUndoable: isJournaledJob(work),
+    // No review can foresee that the source changes while it is copied.
+    ...(!dryRun && { accepts: DECIDED_IN_WINDOW.filter((kind) => kind !== 'sourceChanged') }),
+  };
   if (!('exclude' in work) || work.exclude === undefined) return options;
   const sides = work.kind === 'compare' ? [work.a, work.b] : [work, work.from ?? work];
   const roots = sides.flatMap((side) => ('path' in side ? [side.path] : []));

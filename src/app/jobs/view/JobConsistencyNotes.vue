@@ -86,7 +86,14 @@ const skippedText = computed(() =>
 
 <template>
   <div
-    v-if="job.consistency || (hasReadSource && job.changed > 0) || isConsistent || skippedText || job.cautions?.length"
+    v-if="
+      job.consistency ||
+      job.mayMixStates ||
+      (hasReadSource && job.changed > 0) ||
+      isConsistent ||
+      skippedText ||
+      job.cautions?.length
+    "
     class="text-note"
   >
     <p v-if="job.consistency">
@@ -98,6 +105,9 @@ const skippedText = computed(() =>
     <p v-if="hasReadSource && job.changed > 0">
       <strong>{{ count('jobs.job.changed', job.changed) }}.</strong> {{ t(`jobs.job.changedText.${kind}`) }}
       <span class="mono">{{ zxidRangeText }}</span>
+    </p>
+    <p v-else-if="job.mayMixStates">
+      <strong>{{ t(`jobs.job.changedText.${kind}`) }}</strong>
     </p>
     <p v-else-if="isConsistent && !job.consistency">
       {{ t('jobs.job.consistent') }}

@@ -57,6 +57,8 @@ function needsAttention(job: TransferJob): boolean {
   if (job.counts.leave + job.counts.fail > countExpectedSkips(job)) return true;
   if (job.warnings?.some(({ kind }) => WARNINGS_NEEDING_ATTENTION.includes(kind)) === true) return true;
   if (losesCounters(job)) return true;
+  // A copy of selected differences is not meant to show the whole source.
+  if (job.mayMixStates && countUnselected(job) === 0) return true;
 
   const { deleted, gitIgnored, lineEndings } = job.localFiles ?? {};
   return deleted !== undefined || gitIgnored !== undefined || lineEndings !== undefined;

@@ -51,6 +51,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         ...(Object.keys(uncompared).length > 0 && { uncompared }),
         ...(end.ignored !== undefined && { ignored: end.ignored }),
         ...(consistency !== undefined && { consistency }),
+        ...(end.mayMixStates && { mayMixStates: true }),
         ...(end.localFiles !== undefined && { localFiles: end.localFiles }),
         ...(counters !== undefined && { counters }),
         ...(filterPreview !== undefined && { filterPreview }),

@@ -132,7 +132,7 @@ export function reviewTransfer(transfer: TreeTransfer): void {
     // The user may have cleared some rows of the review.
     const targets = mappings.slice(0, MAX_ROWS_PER_CALL).map(({ to }) => to);
     const exists = await checkWhichZnodesMayExist(connectionId, targets);
-    const hasProblems = job.counts.leave + job.counts.fail > 0;
+    const hasProblems = job.counts.leave + job.counts.fail > 0 || job.mayMixStates === true;
     await selectResults(
       targets.filter((_path, at) => exists[at]),
       hasProblems,
