@@ -108,8 +108,8 @@ test('the review of a configuration file does not preselect plain text on the pa
   await fill(/^File/, FILE);
   await findControl('New keys');
   await click('Preview');
-  await waitFor(() => expect(useJobsStore().list).toMatchObject([{ state: 'done', counts: { create: 2 } }]));
-  await waitFor(() => expect([...state!.selected.value]).toEqual(['port']));
+  await waitFor(() => expect(state?.listing.value?.job).toMatchObject({ state: 'done', counts: { create: 2 } }));
+  expect([...state!.selected.value]).toEqual(['port']);
 });
 
 test('an inferred format does not apply to the next file', async () => {

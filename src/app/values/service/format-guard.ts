@@ -1,7 +1,7 @@
 /**
  * Keeps an import from storing plain text on the paths of a custom format. A configuration file has what a user typed.
- * An export has bytes that were stored, and a folder may be either, so its file counts only if it replaces an encoded
- * value.
+ * An export has bytes that were stored. A folder may be either, so its file counts only on evidence: it replaces an
+ * encoded value, or it is new and the format's decoder rejects it.
  */
 
 import { createCancelSource } from '#core/tasks/cancel.ts';
@@ -10,6 +10,8 @@ import type { ValueGuard } from '#core/transfer/ports.ts';
 import type { FilterRunner } from '../../shared/service/filter-ports.ts';
 import type { CustomFormat } from '../contract/custom-formats.ts';
 import { findFormatForPath } from '../core/custom-formats.ts';
+import type { FormatContext } from './format-codec.ts';
+import { isEncodedText, isUnencodedText, tryDecode } from './unencoded-text.ts';
 
 export type CustomFormatLoader = () => Promise<{
   readonly formats: readonly CustomFormat[];
@@ -39,21 +41,25 @@ function createGuard(profileId: string | null, load: CustomFormatLoader, mayBeEx
   const { signal } = createCancelSource();
 
   return async ({ path, data, previous }) => {
-    if (data === null || (mayBeExport && !previous?.length)) return null;
+    if (data === null) return null;
 
     const loaded = await (loading ??= load().catch(() => null));
     if (loaded === null) return mayBeExport ? null : { kind: 'formatsUnknown' };
 
     const format = findFormatForPath(loaded.formats, profileId, path);
-    if (format === null) return null;
+    if (format === null || !isUnencodedText(data)) return null;
 
-    const { isEncodedText, isUnencodedText } = await import('./unencoded-text.ts');
     const context = { runFilter: loaded.runFilter, format, path, signal };
-    if (!isUnencodedText(data)) return null;
-    if (mayBeExport && previous && isUnencodedText(previous) && !(await isEncodedText(context, previous))) return null;
+    if (mayBeExport && (await mayBeStoredValue(context, data, previous))) return null;
     if (plainCount < MAX_DECODED_PLAIN_VALUES && (await isEncodedText(context, data))) return null;
 
     plainCount++;
     return { kind: 'bypassesFormat', detail: format.name };
   };
+}
+
+/** Whether nothing shows that the text of a folder's file needs encoding. */
+async function mayBeStoredValue(context: FormatContext, data: Uint8Array, previous: Uint8Array | null) {
+  if (!previous?.length) return (await tryDecode(context, data)) !== null;
+  return isUnencodedText(previous) && !(await isEncodedText(context, previous));
 }

@@ -12,18 +12,19 @@ const PLAIN_TEXT_SAMPLE = 'This text is not encoded!';
 export const isUnencodedText = (data: Uint8Array): boolean =>
   tryDecodePlainText(data) !== null || decodeValueLayers(data).layers[0]?.name.startsWith('utf-16') === true;
 
+/** Resolves to null if the decoder fails. */
+export const tryDecode = (context: FormatContext, data: Uint8Array): Promise<Uint8Array | null> =>
+  decodeWithFormat(context, data).catch((error: unknown) => {
+    if (error instanceof UsageError) return null;
+    throw error;
+  });
+
 /**
  * Whether text is in the format already, as Base64 ciphertext is. A decoder that accepts any input proves nothing, and
  * neither does a binary result, because many words are valid Base64.
  */
 export async function isEncodedText(context: FormatContext, data: Uint8Array): Promise<boolean> {
-  const tryDecode = (input: Uint8Array): Promise<Uint8Array | null> =>
-    decodeWithFormat(context, input).catch((error: unknown) => {
-      if (error instanceof UsageError) return null;
-      throw error;
-    });
-
-  const decoded = await tryDecode(data);
+  const decoded = await tryDecode(context, data);
   if (decoded === null || decoded.length === 0 || !isUnencodedText(decoded)) return false;
-  return (await tryDecode(encodeUtf8(PLAIN_TEXT_SAMPLE))) === null;
+  return (await tryDecode(context, encodeUtf8(PLAIN_TEXT_SAMPLE))) === null;
 }

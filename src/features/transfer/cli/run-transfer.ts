@@ -48,11 +48,11 @@ import {
   type JobWarningPrinter,
 } from './format-warnings.ts';
 import { toTransferJobOptions, prepareTransferJobSpec } from './job-input.ts';
+import { guardCustomFormats } from './guard-custom-formats.ts';
 import { inferConfigFormats } from './infer-formats.ts';
 import { verifyResumedJob } from './verify-resumed.ts';
 import { removeUndoRecord, saveUndoRecord } from './undo-records.ts';
 import { bindEnsembles } from './bind-ensembles.ts';
-import { addCustomFormatGuard } from '#app/values/service/format-guard.ts';
 import { formatJsonError, type ErrorReporter } from '#app/shared/cli/report-error.ts';
 
 export interface TransferCliRunOptions {
@@ -340,9 +340,7 @@ async function executeJob(
   const deleted = new DeletedZnodeList();
 
   const idleTimer = createJobIdleTimer(nowMs);
-  const spec = addCustomFormatGuard(jobSpec, sides.targetProfileId, async () =>
-    (await import('#app/values/cli/load-formats.ts')).loadCustomFormats(options.dataDirectory),
-  );
+  const spec = await guardCustomFormats(jobSpec, sides.targetProfileId, options.dataDirectory);
 
   const undoId = folder === null ? undefined : await saveUndoRecord(folder.home, folder.folder, command);
   const moveStart = await openMoveStartFile(folder?.home ?? options.dataDirectory, command);

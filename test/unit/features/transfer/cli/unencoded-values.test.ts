@@ -81,7 +81,8 @@ test.each([{ paths: ['/other'] }, { profileId: 'another' }])('a format with %o c
 posixTest.each([
   ['app.yml', 'enc:new', undefined, true],
   ['app.yml', 'new', undefined, false],
-  ['folder', 'new', undefined, true],
+  ['folder', 'new', undefined, false],
+  ['folder', 'enc:new', undefined, true],
   ['folder', 'new', 'never encoded', true],
   ['folder', 'enc:new', 'enc:old', true],
   ['folder', 'new', 'enc:old', false],
@@ -90,6 +91,10 @@ posixTest.each([
   const options = ['--policy', 'overwrite', '--no-archive'];
   const { code, isWritten } = await runImport(options, { formats: [PREFIXED] }, { source, value, previous });
   expect([code, isWritten]).toEqual([writes ? 0 : 2, writes]);
+});
+
+posixTest('a new file of a folder is written if the decoder accepts any text, because it may be exported', async () => {
+  expect(await runImport([], { formats: [VAULT] }, { source: 'folder' })).toMatchObject({ code: 0, isWritten: true });
 });
 
 test('formats that cannot be read cause a warning, and the import continues', async () => {
