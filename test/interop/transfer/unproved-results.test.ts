@@ -171,9 +171,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
 
     test('into an empty target finishes while transactions move jobs, and exits with 1', async () => {
       const address = await openDistantLink();
-      const { code, err } = await whileJobsMove(() => copyFrom(address));
+      const { code, out, err } = await whileJobsMove(() => copyFrom(address, '--json'));
 
       expect([code, err]).toEqual([1, expect.stringContaining('--no-consistent')]);
+      expect(out).toContain('"mayMixStates":true');
       expect((await listTarget()).sort()).toEqual(['done', 'todo']);
     });
 
@@ -280,16 +281,19 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
     expect(await exportKeys(torn)).toMatchObject({ code: 0, keys: 9 });
 
     const search = async (folder: string, ...options: string[]) => {
-      const commands = [['find'], ['du'], ['acl'], ['lens', '--list'], ['diff', ...at('/kafka')]];
+      const commands = [['find'], ['du'], ['acl'], ['lens', '--list'], ['diff', ...at('/kafka')], ['ls']];
       const toArgs = ([verb = '', ...rest]: string[]) => [verb, folder, '/kafka', ...rest, ...options];
       const codes = [];
       for (const command of commands) codes.push((await run(toArgs(command))).code);
       return codes;
     };
-    expect(await search(damaged)).toEqual([1, 1, 1, 1, 1]);
-    expect(await search(damaged, '--at', lastGood)).toEqual([0, 0, 0, 0, 0]);
-    expect(await search(torn)).toEqual([0, 0, 0, 0, 0]);
+    expect(await search(damaged)).toEqual([1, 1, 1, 1, 1, 1]);
+    expect(await search(damaged, '--at', lastGood)).toEqual([0, 0, 0, 0, 0, 0]);
+    expect(await search(torn)).toEqual([0, 0, 0, 0, 0, 0]);
     expect(await run(['find', damaged, '/keys'])).toMatchObject({ code: 1, out: expect.stringContaining('/keys/k2') });
+
+    const findInConsole = async (folder: string) => (await run(['sh', folder, 'find', '/keys'])).code;
+    expect([await findInConsole(damaged), await findInConsole(torn)]).toEqual([1, 0]);
 
     const log = (folder: string, ...options: string[]) => run(['log', folder, '--path', '/keys', ...options]);
     expect(await log(damaged)).toMatchObject({ code: 1, out: expect.stringContaining('/keys/k2') });

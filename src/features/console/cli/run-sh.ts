@@ -285,7 +285,9 @@ export async function runShCommand(requested: RunShOptions): Promise<number> {
         ? runInteractive(shell, output, interrupts)
         : runScript(shell, options, signal));
     if (command.kind === 'basic') await printUndoCommand(shell, options);
-    return signal.aborted ? interrupts.exitCode : EXIT_CODES[outcome];
+    if (signal.aborted) return interrupts.exitCode;
+    // What a script has read from a damaged data directory must not pass as whole.
+    return EXIT_CODES[outcome === 'done' && !isTyped && shell.state.hasReadIncompleteTree ? 'failed' : outcome];
   } catch (error) {
     if (signal.aborted) return interrupts.exitCode;
     const { outcome, code, message } = describeCommandError(error, shell.state.translation);

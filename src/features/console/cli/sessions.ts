@@ -106,7 +106,7 @@ export function createConsoleSessionOpener(
     const { client, serverQueries, profile, connect } = ensemble;
     const source = createProviderForExistingSession(client, {
       ...toTransferEndpoint(ensemble, signal).source,
-      omittedChildren: ensemble.past?.omissions?.children,
+      ...(ensemble.past && ensemble.past.jobSourceInfo),
       identities: isInitialEnsemble ? await computeDigestIdentities(at.auth) : [],
     });
     const check = await checkIfEnsembleIsProduction(deps.dataDirectory, ensemble, deps.stderr);

@@ -58,6 +58,8 @@ export class ConsoleShellState {
    * unknown.
    */
   writeStarted = false;
+  /** Whether a command has used a tree that was rebuilt from damaged or missing transaction logs. */
+  hasReadIncompleteTree = false;
   directory = '/';
   previousDirectory = '/';
   printWatches = true;

@@ -124,6 +124,7 @@ export class ConsoleShell implements CommandInterpreter {
     if (args.missing !== undefined) throw createUsageError('missingWord', { name: args.missing });
     if (await this.state.endOutdatedSession()) this.#warn('loginChanged', {});
     const session = command.needs === 'nothing' ? null : await this.state.session(scope.signal);
+    if (session?.source.lacksTransactions === true) this.state.hasReadIncompleteTree = true;
     if (session !== null && command.needs === 'write') throwIfSessionReadOnly(session);
     if (session !== null && command.needs !== 'servers') await this.state.awaitConnected(session, scope.signal);
     return new CommandInvocation({ shell: this, name, args, scope, session });

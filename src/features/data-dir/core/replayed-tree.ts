@@ -177,6 +177,11 @@ export class ReplayedTree {
     return this.#partial || this.lastGoodZxid !== null;
   }
 
+  /** What a job must know about this tree, in the fields of its `JobSessionProvider`. */
+  get jobSourceInfo() {
+    return { asOfMs: this.atMs, lacksTransactions: this.lacksTransactions, omittedChildren: this.omissions?.children };
+  }
+
   get nodes(): number {
     return this.tree.allChildrenNumber('/') + 1;
   }

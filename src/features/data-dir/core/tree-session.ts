@@ -38,7 +38,7 @@ export interface ReplayedTreeSessionDeps {
  */
 export function openReplayedTreeForJobs(
   name: string,
-  { tree, atMs, lacksTransactions, omissions }: ReplayedTree,
+  { tree, jobSourceInfo }: ReplayedTree,
   path: string,
   { clock, random, yieldToEventLoop }: ReplayedTreeSessionDeps,
 ): LiveSubtreeRef {
@@ -49,9 +49,7 @@ export function openReplayedTreeForJobs(
     kinds: { kindOf: (at) => getZnodeKindFromEphemeralOwner(tree.summary(at)?.ephemeralOwner ?? 0n) },
     source: {
       name,
-      asOfMs: atMs,
-      lacksTransactions,
-      omittedChildren: omissions?.children,
+      ...jobSourceInfo,
       juteMaxBuffer: DEFAULT_JUTE_MAX_BUFFER,
       identities: [],
       open: () =>
