@@ -189,6 +189,31 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
       expect((await bob.type('create /unprotected x; create /own/explicit x world:anyone:cdrwa')).notes).toBe('');
     });
 
+    test.each(['create', 'create -p', 'set -p'])(
+      '%s inherits from a parent that everyone can only read',
+      async (name) => {
+        const parent = `/kafka-${name.replaceAll(' ', '')}`;
+        await admin.ok(`create ${parent} x ${ids.bob}:cdrwa,world:anyone:r`);
+
+        await bob.ok(`${name} ${parent}/topic x`);
+        expect(await readAcl(`${parent}/topic`)).toBe(await readAcl(parent));
+      },
+    );
+
+    test('create names --acl if the hashes of a readable parent are hidden', async () => {
+      await admin.ok(`create /kafka-hidden x ${ids.alice}:cdrwa,${ids.bob}:cdrw,world:anyone:r`);
+
+      expect((await bob.type('create /kafka-hidden/topic x')).error).toContain('--acl');
+      await bob.ok('create /kafka-hidden/topic x auth::cdrwa');
+    });
+
+    test('create does not inherit from a parent that everyone can read and change', async () => {
+      await admin.ok(`create /public x ${ids.bob}:cdrwa,world:anyone:cr`);
+
+      await bob.ok('create /public/note x');
+      expect(await readAcl('/public/note')).toBe('world,anyone:cdrwa');
+    });
+
     test.each(['create', 'set'])('%s -p gives the parents the ACL of the ancestor, and can be undone', async (name) => {
       await bob.ok(`${name} -p /own/p/q x`);
       expect(await readAcl('/own/p')).toBe('bob:cdrwa');
