@@ -50,6 +50,7 @@ export const hazardMessages = defineMessages('hazard', {
   lacksUnreadable: 'The source lacks znodes that its export could not read, so {paths} may be incomplete afterwards.',
   backupGaps:
     'The backup may lack children of {n} {n|znode|znodes}, so it cannot tell which znodes are extra: {paths}.',
+  incompleteBackup: 'A restore replaces all data of the servers, so it loses whatever the backup of {paths} lacks.',
   sourceChanged: 'The source keeps changing while it is read, as at {paths}, so the copy may miss or repeat znodes.',
   pathNotKept:
     'The file does not tell dots from slashes for {n} {n|znode|znodes}: {paths}. If such a znode is missing, an import creates its key at another path.',
@@ -125,6 +126,7 @@ export const hazardLabels = defineMessages('hazardLabel', {
   keptAsTyped: 'kept as typed',
   lacksUnreadable: 'the source lacks unreadable znodes',
   backupGaps: 'the backup may lack children',
+  incompleteBackup: 'incomplete backup',
   sourceChanged: 'changed while it was read',
   pathNotKept: 'path not kept',
   tableVersionReset: 'altered ClickHouse table',
@@ -178,6 +180,7 @@ export const hazardAdvice = defineMessages('hazardAdvice', {
   keptByNumber: 'To delete more, narrow --where and omit --keep-newest.',
   replacesSecret: 'Exclude those znodes or restore their secrets in the source, or use --accept-placeholders.',
   backupGaps: 'Copy a subtree that the backup has completely, or use --keep-going to keep the znodes that it may lack.',
+  incompleteBackup: 'To restore it anyway, use --accept-incomplete.',
   sourceChanged: 'Copy it when it is quiet, import an export of it, or accept such a copy with --no-consistent.',
   bypassesFormat: 'Exclude those znodes and write them with "set --format", or use --accept-plain-text.',
   formatsUnknown: 'Run "zooscope formats list" to see why.',

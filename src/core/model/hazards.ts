@@ -23,7 +23,8 @@ export const HAZARD_OPTIONS = {
 export type HazardOption = keyof typeof HAZARD_OPTIONS;
 
 /** The other options have a further effect, so each command declares them itself. */
-export type AcceptingOption = HazardOption | '--yes' | '--no-skip-ignored' | '--save-large' | '--accept-empty';
+export type AcceptingOption =
+  HazardOption | '--yes' | '--no-skip-ignored' | '--save-large' | '--accept-empty' | '--accept-incomplete';
 
 export interface HazardRule {
   /**
@@ -69,6 +70,7 @@ const RULES = {
   readOnlyServer: INFORMS,
   lacksUnreadable: INFORMS,
   backupGaps: { effect: 'stops', option: '--keep-going', code: 'BadOptions' },
+  incompleteBackup: { effect: 'stops', option: '--accept-incomplete', code: 'BadOptions' },
   sourceChanged: { effect: 'stops', option: '--no-consistent' },
   strayFile: { effect: 'stops', option: '--no-skip-ignored', needsSelection: true, passesDryRun: true },
   brokenSyntax: { effect: 'stops', option: '--no-check-syntax', needsSelection: true },

@@ -35,8 +35,15 @@ function createCheckout(files: Record<string, string>): string {
   return folder;
 }
 
-/** The other two need a running writer or a backup. See unproved-results.test.ts and backup/incomplete.test.ts. */
-export type ArrangedHazardKind = Exclude<RefusingHazardKind, 'sourceChanged' | 'backupGaps'>;
+/** These kinds need more than a prepared tree, and have tests of their own. */
+type SeparatelyTestedKind =
+  | 'sourceChanged' // unproved-results.test.ts
+  | 'backupGaps' // backup/incomplete.test.ts
+  | 'incompleteBackup' // backup/incomplete.test.ts
+  | 'bypassesFormat' // unencoded-values.test.ts
+  | 'emptyInput' // cli/messages.test.ts
+  | 'replacesSecret'; // redaction.test.ts
+export type ArrangedHazardKind = Exclude<RefusingHazardKind, SeparatelyTestedKind>;
 
 export const HAZARD_CASES: Readonly<Record<ArrangedHazardKind, HazardCase>> = {
   widensAccess: {

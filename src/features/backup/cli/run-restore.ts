@@ -9,6 +9,7 @@ import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { toEnglish } from '#core/base/keyed-message.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { describeHazardWithAdvice } from '#core/model/hazard-refusal.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { formatZxidWithTime } from '../../data-dir/cli/format-log.ts';
 import { formatInEnglish } from '../../lenses/core/kit/phrases.ts';
@@ -36,9 +37,10 @@ function addAlternatives({ code, message, root, zxid }: IncompleteArchiveError, 
   const identity = task.identity === undefined ? '' : ` --identity ${quoteFileArgument(task.identity)}`;
   const sides = `${quoteFileArgument(task.archive)} ${path} HOST:PORT ${path}`;
   const command = `zooscope copy ${sides} --at ${formatHexId(zxid)}${identity} --policy overwrite --dry-run`;
+  const hazard = describeHazardWithAdvice({ kind: 'incompleteBackup', count: 1, paths: [root] });
   return new UsageError(
     code,
-    `${message}. To replace all data of the servers anyway, use --accept-incomplete. To restore only these znodes in a running ensemble, preview this command, and then run it without --dry-run: ${command}`,
+    `${message}. ${hazard.text} To restore only these znodes in a running ensemble, preview this command, and then run it without --dry-run: ${command}`,
   );
 }
 

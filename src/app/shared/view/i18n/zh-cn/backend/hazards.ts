@@ -35,6 +35,7 @@ export const hazard: BackendTranslations<typeof hazardMessages> = {
     keptAsTyped: '{n} 个节点保留了文件中的原始文本，而 Spring 直接读取该文件时会转换这些文本（如 010、no）：{paths}。',
     lacksUnreadable: '来源缺少导出时无法读取的节点，因此完成后 {paths} 可能不完整。',
     backupGaps: '备份可能缺少 {n} 个节点的子节点，因此无法判断哪些节点是多余的：{paths}。',
+    incompleteBackup: '恢复会替换服务器的全部数据，因此 {paths} 的备份中缺少的内容都会丢失。',
     sourceChanged: '来源在读取期间不断变化（例如 {paths}），因此副本可能遗漏或重复节点。',
     pathNotKept:
       '文件无法区分 {n} 个节点路径中的点和斜杠：{paths}。如果导入时这些节点不存在，对应的键会创建在其他路径。',
@@ -103,6 +104,7 @@ export const hazardLabel: BackendTranslations<typeof hazardLabels> = {
     keptAsTyped: '保留原始文本',
     lacksUnreadable: '来源缺少无法读取的节点',
     backupGaps: '备份可能缺少子节点',
+    incompleteBackup: '备份不完整',
     sourceChanged: '读取期间发生了变化',
     pathNotKept: '未保留路径',
     tableVersionReset: '执行过 ALTER 的 ClickHouse 表',
@@ -161,6 +163,7 @@ export const hazardNextStep: BackendTranslations<typeof hazardAdvice> = {
     emptyInput: '请检查生成输入的程序，或使用 --accept-empty。',
     brokenSyntax: '请改正该值，或使用 --no-check-syntax。',
     backupGaps: '请复制备份中完整的子树，或使用 --keep-going 保留它可能缺少的节点。',
+    incompleteBackup: '如果仍要恢复，请使用 --accept-incomplete。',
     sourceChanged: '请在来源空闲时复制，或导入它的导出文件，或使用 --no-consistent 接受这样的副本。',
     writeFails: '请排除原因，或使用 --keep-going 写入其余节点。',
   },
