@@ -183,6 +183,21 @@ describe.each(JOB_ROUTES)('one set of rules for a change of the %s', (route) => 
   });
 });
 
+test('an undo that can overwrite a value only after restoring the ACL keeps that value for a redo', async () => {
+  const { address, set, setAcl, undo, findNewest, read } = await startSite({ '/t/a': 'copied', '/t/b': 'old' });
+  await setAcl('/t/a', 'world:anyone:ra');
+  const copy = ['copy', address, '/t/a', address, '/t/b', '--policy', 'overwrite', '--accept-acl', '--yes'];
+  expect(await runCommand(copy)).toMatchObject({ code: 0 });
+  const { id } = await findNewest();
+  await setAcl('/t/b', OPEN_ACL_TEXT);
+  await set('/t/b', 'later');
+  await setAcl('/t/b', 'world:anyone:ra');
+
+  expect([(await undo(id, 'command', true)).succeeded, read('/t/b')?.value]).toEqual([true, 'old']);
+  await undo((await findNewest()).id);
+  expect(read('/t/b')).toMatchObject({ value: 'later', acl: 'world:anyone:ra' });
+});
+
 test('a znode that the console has deleted with a hidden ACL gets a substitute only on request', async () => {
   const { address, setAcl, findNewest, read } = await startSite({ '/t/a': 'a' });
   await setAcl('/t/a', `world:anyone:r,${BOB_DIGEST_ID}:cdrwa`);

@@ -55,7 +55,7 @@ function createViewerPorts(
     ports;
   const schedulers = new Map<string, RequestScheduler>();
   const log = () => ({ async *read() {}, append: deny, replace: deny, size: deny, close: ignore });
-  const folder = { log, names: () => Promise.resolve([]), remove: ignore };
+  const folder = { log, names: () => Promise.resolve([]), rewrite: deny, remove: ignore };
   const files = {
     folder: '',
     input: deny,

@@ -123,6 +123,11 @@ export class JournalStore {
     return this.#deps.folder.log(toLogFileName(operationId));
   }
 
+  /** Replaces the file of an operation whose log is closed. */
+  rewrite(operationId: string, lines: AsyncIterable<string>): Promise<void> {
+    return this.#deps.folder.rewrite(toLogFileName(operationId), lines);
+  }
+
   /** Yields one line for each entry in an operation's file. */
   readLines(log: AppendOnlyLog): AsyncIterable<string> {
     return unpackLines(log.read(), this.#deps.folder.compressor);

@@ -7,11 +7,8 @@ import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
 import { formatJournalEntry, parseJournalEntry } from './journal-entry.ts';
 import type { JournalStore } from './journal-store.ts';
 
-/**
- * Discarded entries are removed from a journal file only if its text is at most this large. The removal loads the whole
- * file into memory.
- */
-const MAX_REWRITE_BYTES = 32 * 1024 * 1024;
+/** The characters of entries that a rewrite holds in memory. */
+const REWRITE_BATCH_LENGTH = 1024 * 1024;
 
 /** A journal operation that is still recording. Each entry is a before-image: the state of a znode before a write. */
 export interface InProgressJournalOperation extends UndoBeforeImageStore {
@@ -22,7 +19,7 @@ export interface InProgressJournalOperation extends UndoBeforeImageStore {
   open?(): Promise<unknown>;
   /**
    * Marks a journal entry for removal. The entry is removed when the operation ends. Call this if the write did not
-   * happen, so that the History tab does not list the znode as changed.
+   * happen, so that no undo reverts it. Saving the same write again removes the mark.
    */
   discard(path: string, action: ZnodeBeforeImage['action']): void;
   /**
@@ -37,20 +34,26 @@ export interface InProgressJournalOperation extends UndoBeforeImageStore {
 /** The undo journal's methods that are needed to write one operation. */
 interface OperationStore {
   readonly base64: Base64Codec;
-  readonly ownStore: Pick<JournalStore, 'pack' | 'readLines'>;
+  readonly ownStore: Pick<JournalStore, 'pack' | 'readLines' | 'rewrite'>;
   start(operation: HistoryOperation): Promise<AppendOnlyLog>;
   finish(log: AppendOnlyLog, operation: HistoryOperation, fileBytes: number): Promise<void>;
 }
 
 const measureLines = (lines: readonly string[]): number => lines.reduce((sum, line) => sum + line.length + 1, 0);
 
+const toWriteKey = ({ action, path }: Pick<ZnodeBeforeImage, 'action' | 'path'>): string => `${action} ${path}`;
+
+interface OperationSize {
+  nodes: number;
+  bytes: number;
+  fileBytes: number;
+}
+
 export class JournalOperationWriter implements InProgressJournalOperation {
   readonly #journal: OperationStore;
   #operation: HistoryOperation;
   #log: Promise<AppendOnlyLog> | null = null;
   #fileBytes = 0;
-  /** The size of the entries before compression. */
-  #textBytes = 0;
   readonly #discarded = new Set<string>();
 
   constructor(journal: OperationStore, operation: HistoryOperation) {
@@ -87,6 +90,8 @@ export class JournalOperationWriter implements InProgressJournalOperation {
 
   async save(images: readonly ZnodeBeforeImage[]): Promise<void> {
     if (images.length === 0) return;
+    if (this.#discarded.size > 0) for (const image of images) this.#discarded.delete(toWriteKey(image));
+
     const log = await this.open();
     const lines = images.map((image) =>
       formatJournalEntry({ ...image, after: image.after ?? null }, this.#journal.base64),
@@ -96,13 +101,12 @@ export class JournalOperationWriter implements InProgressJournalOperation {
 
     let bytes = 0;
     for (const { data } of images) bytes += data?.length ?? 0;
-    this.#textBytes += measureLines(lines);
     this.#fileBytes += measureLines(packed);
     this.#operation = { ...this.#operation, nodes: this.nodes + images.length, bytes: this.#operation.bytes + bytes };
   }
 
   discard(path: string, action: ZnodeBeforeImage['action']): void {
-    if (this.#textBytes <= MAX_REWRITE_BYTES) this.#discarded.add(`${action} ${path}`);
+    this.#discarded.add(toWriteKey({ path, action }));
   }
 
   async end(incomplete?: OperationOutcome['counts']): Promise<void> {
@@ -114,28 +118,46 @@ export class JournalOperationWriter implements InProgressJournalOperation {
       state: 'done',
       ...(incomplete && { outcome: { counts: incomplete, isIncomplete: true } }),
     };
-    if (this.#discarded.size > 0 && this.#textBytes <= MAX_REWRITE_BYTES) await this.#removeDiscarded(await log);
+    if (this.#discarded.size > 0) await this.#removeDiscarded(await log);
     await this.#journal.finish(await log, this.#operation, this.#fileBytes);
   }
 
   async #removeDiscarded(log: AppendOnlyLog): Promise<void> {
-    const lines: string[] = [];
-    let bytes = 0;
+    const size = { nodes: 0, bytes: 0, fileBytes: 0 };
     try {
-      for await (const line of this.#journal.ownStore.readLines(log)) {
-        const { action, path, data } = parseJournalEntry(line, this.#journal.base64);
-        if (this.#discarded.has(`${action} ${path}`)) continue;
-        lines.push(line);
-        bytes += data?.length ?? 0;
-      }
-      const packed = await this.#journal.ownStore.pack(lines);
-      await log.replace(packed);
-      this.#fileBytes = measureLines(packed);
+      await log.close();
+      await this.#journal.ownStore.rewrite(this.operationId, this.#packRemaining(log, size));
     } catch (error) {
-      // If the rewrite fails, the file is unchanged. The discarded entries then remain in it, which is harmless.
+      // If the rewrite fails, the file is unchanged. The discarded entries then count as writes with an unknown outcome.
       if (error instanceof ZooError) return;
       throw error;
     }
-    this.#operation = { ...this.#operation, nodes: lines.length, bytes };
+    this.#fileBytes = size.fileBytes;
+    this.#operation = { ...this.#operation, nodes: size.nodes, bytes: size.bytes };
+  }
+
+  /** Yields the lines of the file without the discarded entries, and adds them to `size`. */
+  async *#packRemaining(log: AppendOnlyLog, size: OperationSize): AsyncGenerator<string> {
+    const { ownStore, base64 } = this.#journal;
+    const batch: string[] = [];
+    let length = 0;
+    const packBatch = async (): Promise<string[]> => {
+      const packed = await ownStore.pack(batch.splice(0));
+      size.fileBytes += measureLines(packed);
+      length = 0;
+      return packed;
+    };
+
+    for await (const line of ownStore.readLines(log)) {
+      const entry = parseJournalEntry(line, base64);
+      if (this.#discarded.has(toWriteKey(entry))) continue;
+
+      size.nodes++;
+      size.bytes += entry.data?.length ?? 0;
+      batch.push(line);
+      length += line.length;
+      if (length >= REWRITE_BATCH_LENGTH) yield* await packBatch();
+    }
+    yield* await packBatch();
   }
 }

@@ -123,6 +123,12 @@ export interface LogFolder {
   log(name: string): SharedAppendLog;
   /** @throws UsageError FileFailed if the folder cannot be read. */
   names(): Promise<readonly string[]>;
+  /**
+   * Atomically replaces a closed log that has one writer. The lines are streamed, and may be read from that log.
+   *
+   * @throws UsageError FileFailed, or the error of `lines`. The log is then unchanged.
+   */
+  rewrite(name: string, lines: AsyncIterable<string>): Promise<void>;
   /** Permanently deletes a log. A missing log is ignored. @throws UsageError FileFailed. */
   remove(name: string): Promise<void>;
 }

@@ -39,6 +39,7 @@ function openFolderLazily(getHome: () => Promise<string>, store: string): Histor
       listHeld: async () => (await open()).locks.listHeld(),
     },
     names: async () => (await open()).names(),
+    rewrite: async (name, lines) => (await open()).rewrite(name, lines),
     remove: async (name) => (await open()).remove(name),
     log(name) {
       let log: Promise<SharedAppendLog> | undefined;

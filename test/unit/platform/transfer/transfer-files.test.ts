@@ -26,6 +26,7 @@ import { validateExport } from '#test/unit/core/transfer/memory-export.ts';
 import { createAppendOnlyLogFile } from '#platform/transfer/append-log.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { createFileExportOutput, getPartialExportPath } from '#platform/transfer/export-output.ts';
+import { createLogFolderOnDisk } from '#platform/transfer/log-folder.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
 import { expectFileMode, posixTest, skipWithoutSymlinks } from '#test/support/platform.ts';
 
@@ -350,6 +351,24 @@ describe('an append log', () => {
     await expect(log.replace(['a'])).rejects.toMatchObject({ code: 'FileFailed' });
     await log.close();
   });
+});
+
+test('a log is rewritten from its own lines, and is deleted together with the file of a killed rewrite', async () => {
+  const logs = createLogFolderOnDisk(folder);
+  const log = logs.log('job.log');
+  await log.append(['one', 'two']);
+  await log.close();
+  async function* dropFirst(): AsyncGenerator<string> {
+    for await (const line of log.read()) if (line !== 'one') yield line;
+  }
+
+  await logs.rewrite('job.log', dropFirst());
+  expect(readFileSync(join(folder, 'job.log'), 'utf8')).toBe('two\n');
+  expectFileMode(join(folder, 'job.log'), 0o600);
+
+  writeFileSync(join(folder, 'job.log~'), 'secret');
+  await logs.remove('job.log');
+  expect(readdirSync(folder)).toEqual([]);
 });
 
 test('base64 decoding accepts only the canonical encoding', () => {

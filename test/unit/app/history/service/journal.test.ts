@@ -111,6 +111,21 @@ test('operations are listed newest first with their entries, and an empty operat
   expect((await readEntries(reopened, first.operationId)).map(({ path }) => path)).toEqual(['/a', '/a/b', '/a/c']);
 });
 
+test('a discarded entry is removed from an operation of any size', async () => {
+  const folder = createInMemoryLogFolder();
+  const { journal } = openJournal(folder);
+  const operation = await journal.beginOperation(operationInfo);
+  const data = new Uint8Array(1_000_000);
+  const paths = Array.from({ length: 30 }, (_, at) => `/a/${at}`);
+  for (const path of paths) await operation.save([createImage(path, data)]);
+  operation.discard('/a/0', 'delete');
+  await operation.end();
+
+  const reopened = openJournal(folder).journal;
+  expect((await readEntries(reopened, operation.operationId)).map(({ path }) => path)).toEqual(paths.slice(1));
+  expect(await reopened.operations()).toMatchObject([{ nodes: 29, bytes: 29_000_000 }]);
+});
+
 test('acknowledged entries survive a crash at any later write, and the operation is marked as unfinished', async () => {
   const unfinishedStates = new Set<string>();
   for (let failingWrite = 0; failingWrite < 12; failingWrite++) {

@@ -22,6 +22,11 @@ export function createInMemoryLogFolder(files = new Map<string, string[]>()): In
     failFrom: Number.POSITIVE_INFINITY,
     log: (name) => openMemoryLog(folder, name),
     names: async () => [...files.keys()].sort(),
+    async rewrite(name, lines) {
+      const collected: string[] = [];
+      for await (const line of lines) collected.push(line);
+      await openMemoryLog(folder, name).replace(collected);
+    },
     remove: async (name) => void files.delete(name),
   };
   return folder;
