@@ -90,6 +90,8 @@ async function findRestoreCommand(home: string, id: string | undefined): Promise
     ...['import', job.file!, String(connectOptions['connect']), path, '--policy', 'unchanged'],
     ...(kind === 'move' ? ['--subpath', `/${side.toLowerCase()}`] : []),
     ...(kind === 'delete' || side === 'FROM' ? [] : ['--remove-extra']),
+    // An import that has restored an archive may have deleted the parents of its target.
+    ...(kind === 'import' ? ['--parents'] : []),
     ...(mayLackTrailer ? ['--allow-edited'] : []),
   ]);
 }
