@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { h } from 'vue';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { historyMessages } from '#app/history/view/i18n/en/history.ts';
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
@@ -8,7 +9,7 @@ import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
 import DeletionPreviewPane from '#features/transfer/view/DeletionPreviewPane.vue';
-import { click, isDisabled, waitFor, waitForText } from './support/controls.ts';
+import { click, isDisabled, selectOption, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
 vi.mock('#app/jobs/view/NodeDiff.vue', () => ({
@@ -86,7 +87,8 @@ test("a toast's Undo of a deletion creates a missing parent only after the previ
   await waitFor(() => harness.ensemble.node('/p/a'));
 });
 
-test('the undo of a save restores a private value into an open znode only after the user has accepted that', async () => {
+/** Overwrites a private value, opens its znode to everyone, and shows the undo of the save. */
+async function showUndoOfPrivateValue(laterValue?: string) {
   const { harness, connectionId, create, logIn, showDialog } = await openWindow();
   create('/a', `${await logIn('alice')}:cdrwa`);
   harness.ensemble.put('/a', 'password');
@@ -94,14 +96,34 @@ test('the undo of a save restores a private value into an open znode only after 
   const { czxid, ctime, version, aversion } = harness.ensemble.node('/a').stat;
   await harness.call('node.write', { ...target, data: new Uint8Array([1]), version, shown: { czxid, ctime } });
   await harness.call('acl.write', { ...target, acl: [...OPEN_ACL], aversion, shown: { czxid, ctime } });
+  if (laterValue !== undefined) harness.ensemble.put('/a', laterValue);
   const query = { profileId: null, path: null, below: true, from: 1, count: 1 };
   const operation = (await harness.call('history.list', query)).operations[0]!;
   await showDialog({ kind: 'undo', connectionId, operation, indexes: null });
+  return harness;
+}
+
+test('the undo of a save restores a private value into an open znode only after the user has accepted that', async () => {
+  const harness = await showUndoOfPrivateValue();
   await waitForText('a private value would get more readers');
   await waitForText('This change cannot be undone as it is.');
   await click(/^Undo anyway/);
   await click(/^Undo 1/);
   await waitFor(() => expect(decodeUtf8(harness.ensemble.node('/a').data!)).toBe('password'));
+});
+
+test('another choice for changed znodes withdraws the consent to more readers', async () => {
+  const choose = (option: 'leave' | 'overwrite') =>
+    selectOption(historyMessages.conflicts, historyMessages.conflictChoices[option]);
+  await showUndoOfPrivateValue('later');
+  await choose('overwrite');
+  await click(/^Undo anyway/);
+  await waitForText('Restores 1 znode');
+
+  await choose('leave');
+  await waitForText('This change cannot be undone as it is.');
+  await choose('overwrite');
+  await waitForText('a private value would get more readers');
 });
 
 test.for([true, false])(

@@ -137,6 +137,7 @@ describe.each([
       for (const value of ['newer', 'newest', 'new']) await set(SEQUENCE, value);
     });
     expect(outcome).toMatchObject({ succeeded: false, output: expect.stringContaining('seqid') });
+    if (route === 'command') expect(outcome.output).toContain('another undo has recreated it');
 
     await undo(second, route, true);
     expect(read(SEQUENCE)).toMatchObject({ value: 'new', version: 4 });

@@ -149,6 +149,11 @@ async function loadPreview(): Promise<void> {
   targetMismatch.value = failure;
   previewFailure.value = null;
 }
+// The user has accepted only what the preview has shown, and Overwrite reaches further znodes.
+watch(conflicts, () => {
+  acceptsAcl.value = false;
+  acceptsTableVersions.value = false;
+});
 watch(
   [conflicts, confirmTarget, acceptsAcl, () => connections.liveSessions.get(connectionId)],
   () => void loadPreview(),

@@ -36,7 +36,8 @@ export function findAclConsent(
   preview: UndoPreview,
 ): 'acceptAcl' | 'acceptSubstituteAcl' | 'acceptBothAcls' | undefined {
   if (preview.hiddenAcls === undefined) return hasExposedValues(preview) ? 'acceptAcl' : undefined;
-  return hasExposedValues(preview) ? 'acceptBothAcls' : 'acceptSubstituteAcl';
+  // The consent also covers the private values among the znodes that the preview has not checked.
+  return hasExposedValues(preview) || !isComplete(preview) ? 'acceptBothAcls' : 'acceptSubstituteAcl';
 }
 
 /** Returns what the undo will do. */

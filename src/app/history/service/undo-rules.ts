@@ -215,6 +215,8 @@ function standsForDeleted(
   return recreations.some((recreation) => recreation.dataHash === entryHash && gotAcl(recreation));
 }
 
+const RESTORED_BY_OTHER_UNDO = 'another undo has recreated it with other data or another ACL, which may be older';
+
 /** If the reply to the delete was lost, another client may have deleted the znode. It is recreated all the same. */
 function decideRecreation(
   rules: UndoDecisionInput,
@@ -244,7 +246,8 @@ function decideRecreation(
   if (image.acl === null) return createUndoSkippedOutcome('exists');
   const differences: NodeDifference[] = hasSameData ? [] : ['data'];
   if (!hasSameAcl && !image.aclMasked) differences.push('acl');
-  return { ...createUndoSkippedOutcome('exists'), differences };
+  const message = current.identity === 'restored' ? RESTORED_BY_OTHER_UNDO : null;
+  return { ...createUndoSkippedOutcome('exists'), message, differences };
 }
 
 function decideData(rules: UndoDecisionInput, entry: JournalEntry, current: CurrentZnodeAtUndoPath): UndoDecision {

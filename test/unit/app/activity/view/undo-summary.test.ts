@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import '../../shared/view/load-features.ts';
-import { describeRecreation, describeUndo, mayHaveConflicts } from '#app/activity/view/undo-summary.ts';
+import { describeRecreation, describeUndo, findAclConsent, mayHaveConflicts } from '#app/activity/view/undo-summary.ts';
 import type { HistoryOperation, UndoPreview } from '#app/history/contract/history.ts';
 
 type Item = UndoPreview['items'][number];
@@ -31,6 +31,12 @@ test('a partial preview does not present its counts as those of the whole undo',
   const preview = { ...createPreview(['remove']), total: 500 };
   expect(describeUndo(COPY, preview)[0]).toMatch(/^Reverts 500 changes/);
   expect(mayHaveConflicts(preview)).toBe(true);
+});
+
+test('the checkbox for a hidden ACL also names private values if the preview is partial', () => {
+  const preview = { ...createPreview(['leave', 'aclMasked']), hiddenAcls: 1 };
+  expect(findAclConsent(preview)).toBe('acceptSubstituteAcl');
+  expect(findAclConsent({ ...preview, total: 500 })).toBe('acceptBothAcls');
 });
 
 test.each([
