@@ -5,6 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { patchJsYaml } from './lib/patch-js-yaml.mjs';
 import { AREAS } from './mutation/areas.mjs';
 import { findFunctionLines, wrapCallsInBlocks } from './mutation/guard-source.mjs';
 import { classifyMutant } from './mutation/score.mjs';
@@ -103,6 +104,7 @@ if (unknown !== undefined) {
   console.error(`npm run test:mutation: '${unknown}' is not an area. Choose from ${Object.keys(AREAS).join(', ')}.`);
   process.exit(2);
 }
+patchJsYaml(root);
 installStryker();
 for (const area of areas) {
   const resultsFile = join(home, `${area}.json`);
