@@ -16,7 +16,14 @@ export function skip(pattern: RegExp, text: string, from: number): number {
 /** Skips whitespace and comments. */
 export const skipBlank = (text: string, from: number): number => skip(BLANK, text, from);
 
-const getColumn = (text: string, at: number): number => at - text.lastIndexOf('\n', at) - 1;
+/** In YAML, a carriage return ends a line even without a line feed. */
+export function findLineStart(text: string, at: number): number {
+  let start = at;
+  while (start > 0 && text[start - 1] !== '\n' && text[start - 1] !== '\r') start--;
+  return start;
+}
+
+const getColumn = (text: string, at: number): number => at - findLineStart(text, at);
 
 /** @param start The offset of the collection. */
 export function findBlockEnd(text: string, start: number, last: Field): number {

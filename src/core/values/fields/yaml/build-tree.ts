@@ -28,7 +28,7 @@ import {
   type SourceRange,
 } from '../model.ts';
 import { detectPlainScalarType } from '../plain-scalars.ts';
-import { findBlockEnd, skip, skipBlank } from './block-range.ts';
+import { findBlockEnd, findLineStart, skip, skipBlank } from './block-range.ts';
 import type { YamlErrorKind, YamlFault } from './faults.ts';
 
 type NodeEvent = ScalarEvent | MappingEvent | SequenceEvent;
@@ -245,8 +245,9 @@ class TreeBuilder {
   #readDoubleQuoted(event: ScalarEvent): string {
     if (this.#repairEscapes === undefined) return getScalarValue(this.#text, event);
 
+    // The parser has not seen the invalid escapes, so it may have marked the content as needing no decoding.
     const repaired = this.#repairEscapes(this.#text.slice(event.valueStart, event.valueEnd));
-    return getScalarValue(repaired, { ...event, valueStart: 0, valueEnd: repaired.length });
+    return getScalarValue(repaired, { ...event, valueStart: 0, valueEnd: repaired.length, fast: false });
   }
 
   #readBlockScalar(event: ScalarEvent, path: LinkedPath, indicator: Indicator | null): ScalarField {
@@ -255,7 +256,7 @@ class TreeBuilder {
     const style = event.style === SCALAR_STYLE.LITERAL_BLOCK ? 'literal' : 'folded';
 
     // The library ends a block with a line break even if the text has none there, but SnakeYAML does not.
-    const isOpen = end === this.#text.length && this.#text.slice(this.#text.lastIndexOf('\n') + 1).trim() !== '';
+    const isOpen = end === this.#text.length && this.#text.slice(findLineStart(this.#text, end)).trim() !== '';
     const content = getScalarValue(this.#text, event);
     const value = isOpen ? content.replace(/\n$/, '') : content;
     return { kind: 'scalar', path, range: this.#advance(start, end), type: 'string', style, value };
@@ -265,7 +266,7 @@ class TreeBuilder {
   #findEndOfContent({ valueStart, valueEnd, indent }: ScalarEvent): number {
     let end = valueEnd;
     while (end > valueStart) {
-      const lineStart = this.#text.lastIndexOf('\n', end - 2) + 1;
+      const lineStart = findLineStart(this.#text, this.#text.endsWith('\r\n', end) ? end - 2 : end - 1);
       const spaces = /^( *)\r?\n?$/.exec(this.#text.slice(lineStart, end))?.[1];
       if (spaces === undefined || lineStart === valueStart || (indent >= 0 && spaces.length > indent)) break;
       end = lineStart;

@@ -1,6 +1,7 @@
 /** Turns the library's errors, which call most mistakes a bad indentation, into the causes that a user can fix. */
 
 import { COLLECTION_STYLE, EVENT_ID, SCALAR_STYLE, type Event, type ScalarEvent } from 'js-yaml';
+import { findLineStart } from './block-range.ts';
 
 export type YamlErrorKind =
   'indent' | 'tab' | 'colon' | 'key' | 'bracket' | 'quote' | 'comma' | 'escape' | 'alias' | 'start' | 'deep' | 'other';
@@ -19,10 +20,15 @@ interface ParserError {
   readonly events: readonly Event[];
 }
 
-const findLineStart = (text: string, at: number): number => (at === 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1);
-
 const findLastScalar = (events: readonly Event[]): ScalarEvent | undefined =>
   events.findLast((event): event is ScalarEvent => event.type === EVENT_ID.SCALAR && event.valueStart >= 0);
+
+/** An alias, a tag or an anchor can stand alone where a key is expected. The result is negative if none does. */
+function findLastProperty(events: readonly Event[]): number {
+  const last = events.at(-1);
+  if (last?.type === EVENT_ID.ALIAS) return last.anchorStart - 1;
+  return last?.type === EVENT_ID.SCALAR ? Math.max(last.anchorStart - 1, last.tagStart) : -1;
+}
 
 /** @throws The error itself, if it is not about the text. */
 export function describeYamlError(text: string, error: unknown): YamlFault {
@@ -94,7 +100,8 @@ function describeBlockError(text: string, { reason, position, events }: ParserEr
   const scalarStart = findLastScalar(events)?.valueStart ?? position;
 
   if (reason.startsWith('tab ') || /^ *\t/.test(before)) return { fault: 'tab', at: text.indexOf('\t', lineStart) };
-  if (/mapping key|implicit key|key-value separator/.test(reason)) return { fault: 'key', at: scalarStart };
+  if (/mapping key|implicit key|key-value separator/.test(reason))
+    return { fault: 'key', at: Math.max(scalarStart, findLastProperty(events)) };
   if (!/^bad indentation|^end of the stream/.test(reason)) return { fault: 'other', at: position };
 
   if (/[@`%,]/.test(character)) return { fault: 'start', at: position };

@@ -32,6 +32,7 @@ test.each([
 
 test.each([
   ['a: "C:\\dir\\\\x\\n\\u00e9\\users"', { a: 'C:\\dir\\x\né\\users' }],
+  ['a: "C:\\dir"', { a: 'C:\\dir' }],
   ['a: %d %m\nb: [@x, `y`]', { a: '%d %m', b: ['@x', '`y`'] }],
 ])('%j is read only leniently', (text, value) => {
   expect([read(text), read(text, true)]).toEqual([undefined, [value]]);
