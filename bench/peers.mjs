@@ -2,14 +2,14 @@
  * Compares jobs on YAML settings with yq, and bulk changes with zkCli, on one Apache server. The programs of a job take
  * turns, each runs equally often after one warm-up, and every result is checked. bench/README.md describes the options.
  *
- * node bench/peers.mjs [--only NAME,...] [--runs 3] [--against CHECKOUT] [--yq PROGRAM] [--round-trip 0] [--profile DIR]
+ * node bench/peers.mjs [--only NAME,...] [--runs 3] [--scale 1] [--against CHECKOUT] [--yq PROGRAM] [--round-trip 0]
  */
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { buildAppIfStale } from '../scripts/build-where-stale.mjs';
 import { cleanUpProcessesAndFiles } from '../scripts/golden/launch.mjs';
 import { computeMedian, formatRatio, startTable } from './lib/table.mjs';
-import { JOBS } from './peers/jobs.mjs';
+import { listJobs } from './peers/jobs.mjs';
 import { startBench } from './peers/setup.mjs';
 
 process.once('exit', cleanUpProcessesAndFiles);
@@ -23,14 +23,18 @@ const { values: options } = parseArgs({
     yq: { type: 'string' },
     'no-zkcli': { type: 'boolean', default: false },
     'round-trip': { type: 'string', default: '0' },
+    scale: { type: 'string', default: '1' },
     profile: { type: 'string' },
   },
 });
 const runs = Number(options.runs);
 const roundTripMs = Number(options['round-trip']);
-const jobs = JOBS.filter(({ name }) => options.only?.split(',').includes(name) ?? true);
-if (jobs.length === 0 || !(runs >= 1 && roundTripMs >= 0)) {
-  console.error(`--runs and --round-trip need numbers, and --only some of: ${JOBS.map(({ name }) => name).join(', ')}`);
+const scale = Number(options.scale);
+const allJobs = listJobs(scale);
+const jobs = allJobs.filter(({ name }) => options.only?.split(',').includes(name) ?? true);
+if (jobs.length === 0 || !(runs >= 1 && roundTripMs >= 0 && scale > 0)) {
+  const names = allJobs.map(({ name }) => name).join(', ');
+  console.error(`--runs, --round-trip and --scale need numbers, and --only some of: ${names}`);
   process.exit(2);
 }
 

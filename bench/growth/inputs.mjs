@@ -9,6 +9,7 @@ import {
 import { describeTree, splitIntoChunks } from '../far/tree.mjs';
 
 const OPERATIONS_PER_MULTI = 20;
+const MAX_REQUEST_BYTES = 1_000_000;
 const SEQUENTIAL = 2;
 const QUEUE_COUNTER = 20;
 const CONSUMED_ENTRIES = 15;
@@ -33,8 +34,10 @@ const pack = (operations) =>
   splitIntoChunks(operations, OPERATIONS_PER_MULTI).map((chunk) => [OpCode.multi, encodeMultiRequest(chunk)]);
 
 /** @param {string} root @param {readonly string[]} texts */
-const buildValues = (root, texts) =>
-  pack([buildCreate(root), ...texts.map((text, n) => buildCreate(`${root}/app-${n}`, text))]);
+function buildValues(root, texts) {
+  const creates = [buildCreate(root), ...texts.map((text, n) => buildCreate(`${root}/app-${n}`, text))];
+  return texts.some(({ length }) => length * OPERATIONS_PER_MULTI > MAX_REQUEST_BYTES) ? creates : pack(creates);
+}
 
 /** Returns about 200 bytes of settings. @param {number} n @param {string} stage */
 const describeService = (n, stage) => ({
@@ -133,6 +136,7 @@ const describeYamlValues = (name, kilobytes) => ({
 });
 
 export const LARGE_YAML = describeYamlValues('yaml', 20);
+export const HUGE_YAML = describeYamlValues('huge-yaml', 200);
 export const SMALL_YAML = describeYamlValues('small-yaml', 2);
 
 /** It has one YAML value, in which every service differs. @type {Input} */

@@ -5,7 +5,7 @@ import { getZooKeeperClasspath } from '../../scripts/golden/launch.mjs';
 import { checkCount, createFileName } from '../far/setup.mjs';
 import { buildCreateRequests, describeTree, sendPipelined } from '../far/tree.mjs';
 import { describeLiveSide, runReadJob } from '../far/window-jobs.mjs';
-import { LARGE_YAML, SMALL_YAML } from '../growth/inputs.mjs';
+import { HUGE_YAML, LARGE_YAML, SMALL_YAML } from '../growth/inputs.mjs';
 
 /** @typedef {import('./setup.mjs').Bench} Bench */
 /** @typedef {import('./setup.mjs').App} App */
@@ -22,8 +22,6 @@ import { LARGE_YAML, SMALL_YAML } from '../growth/inputs.mjs';
 const FIELD_FILTER = 'field $.services.service-1.enabled = true';
 const ACL_ID = '192.0.2.2';
 const ACL = `world:anyone:cdrwa,ip:${ACL_ID}:r`;
-const TREE = describeTree(20_000);
-const MANY_ZNODES = 200_000;
 
 /** @param {Bench} bench @param {string} root @param {() => import('../far/tree.mjs').RawRequest[]} build */
 async function createIfMissing({ inspector, port }, root, build) {
@@ -40,6 +38,13 @@ async function exportAsFiles({ address }, app, root) {
   const files = readdirSync(folder).map((name) => join(folder, name));
   return files.filter((file) => /app-\d+[^/]*$/.test(file) && statSync(file).isFile());
 }
+
+/** @param {App} app @param {string} filter @param {number} hits */
+const searchInWindow = (app, filter, hits) =>
+  app.useWindow(async ({ call, connectionId }) => {
+    const scan = { connectionId, scanId: crypto.randomUUID(), nodesPerSecondMax: null, zoneMinutes: 0 };
+    checkCount('hits', (await call('search.run', { ...scan, filter })).found, hits);
+  });
 
 /** @param {string} suffix @param {import('../growth/inputs.mjs').Input} input @param {number} size @returns {Job[]} */
 function describeSettingJobs(suffix, input, size) {
@@ -90,12 +95,7 @@ function describeSettingJobs(suffix, input, size) {
     },
     {
       name: 'window-search',
-      zooscope: (_bench, app) =>
-        app.useWindow(async ({ call, connectionId }) => {
-          const scan = { connectionId, scanId: crypto.randomUUID(), nodesPerSecondMax: null, zoneMinutes: 0 };
-          const { found } = await call('search.run', { ...scan, filter: `below ${root} ${FIELD_FILTER}` });
-          checkCount('hits', found, size);
-        }),
+      zooscope: (_bench, app) => searchInWindow(app, `below ${root} ${FIELD_FILTER}`, size),
     },
     {
       name: 'window-compare',
@@ -116,61 +116,89 @@ function runZkCli({ runProgram, address }, ...args) {
   return runProgram([...java, '-server', address, ...args]);
 }
 
-/** @param {Bench} bench */
-async function recreateTree({ inspector, port }) {
-  await inspector.remove(TREE, '/copy');
-  await inspector.remove(TREE, '/tree');
-  await sendPipelined(port, buildCreateRequests(TREE, '/tree'));
+/** @param {number} size @returns {Job[]} */
+function describeBulkChanges(size) {
+  const tree = describeTree(size);
+  /** @param {Bench} bench */
+  const prepare = async ({ inspector, port }) => {
+    await inspector.remove(tree, '/copy');
+    await inspector.remove(tree, '/tree');
+    await sendPipelined(port, buildCreateRequests(tree, '/tree'));
+  };
+
+  return [
+    {
+      name: 'delete',
+      prepare,
+      zooscope: ({ address }, app) => app.runCommand(['delete', address, '/tree', '--recursive', '--yes', '-q']),
+      zkCli: (bench) => runZkCli(bench, 'deleteall', '/tree'),
+      check: async ({ inspector }) => checkCount('remaining znodes', await inspector.count('/tree'), 0),
+    },
+    {
+      name: 'copy',
+      prepare,
+      zooscope: ({ address }, app) => app.runCommand(['copy', address, '/tree', address, '/copy', '-q']),
+      check: async ({ inspector }) => checkCount('copies', await inspector.count('/copy'), size),
+    },
+    {
+      name: 'set-acl',
+      prepare,
+      zooscope: ({ address }, app) => app.runCommand(['sh', address, '--yes', '-c', `setAcl -R /tree ${ACL}`]),
+      zkCli: (bench) => runZkCli(bench, 'setAcl', '-R', '/tree', ACL),
+      async check({ inspector }) {
+        if (!(await inspector.hasAclId(`/tree${tree.paths.at(-1)}`, ACL_ID))) throw new Error('An ACL was not changed.');
+      },
+    },
+  ];
 }
 
-/** @param {Bench} bench */
-const createManyZnodes = (bench) =>
-  createIfMissing(bench, '/many', () => buildCreateRequests(describeTree(MANY_ZNODES), '/many'));
-
-/** @param {string} name @param {string[]} options @returns {Job} */
-const describeSmallExport = (name, ...options) => ({
-  name,
-  prepare: createManyZnodes,
-  async zooscope({ address }, app) {
-    const args = ['export', address, '/many', ...options, '-o', createFileName(), '--json', '-q'];
-    checkCount('exported znodes', countCreated(await app.runCommand(args)), MANY_ZNODES);
-  },
-});
-
-/** @type {Job[]} */
-export const JOBS = [
-  ...describeSettingJobs('20k', LARGE_YAML, 500),
-  ...describeSettingJobs('2k', SMALL_YAML, 2_000),
-  {
-    name: 'delete',
-    prepare: recreateTree,
-    zooscope: ({ address }, app) => app.runCommand(['delete', address, '/tree', '--recursive', '--yes', '-q']),
-    zkCli: (bench) => runZkCli(bench, 'deleteall', '/tree'),
-    check: async ({ inspector }) => checkCount('remaining znodes', await inspector.count('/tree'), 0),
-  },
-  {
-    name: 'copy',
-    prepare: recreateTree,
-    zooscope: ({ address }, app) => app.runCommand(['copy', address, '/tree', address, '/copy', '-q']),
-    check: async ({ inspector }) => checkCount('copies', await inspector.count('/copy'), TREE.size),
-  },
-  {
-    name: 'set-acl',
-    prepare: recreateTree,
-    zooscope: ({ address }, app) => app.runCommand(['sh', address, '--yes', '-c', `setAcl -R /tree ${ACL}`]),
-    zkCli: (bench) => runZkCli(bench, 'setAcl', '-R', '/tree', ACL),
-    async check({ inspector }) {
-      if (!(await inspector.hasAclId(`/tree${TREE.paths.at(-1)}`, ACL_ID))) throw new Error('An ACL was not changed.');
-    },
-  },
-  describeSmallExport('export-small'),
-  describeSmallExport('redact-small', '--redact'),
-  {
-    name: 'find-small',
-    prepare: createManyZnodes,
+/** @param {number} size @returns {Job[]} */
+function describeSmallValueJobs(size) {
+  /** @param {Bench} bench */
+  const prepare = (bench) => createIfMissing(bench, '/many', () => buildCreateRequests(describeTree(size), '/many'));
+  /** @param {string} name @param {string[]} options @returns {Job} */
+  const describeExport = (name, ...options) => ({
+    name,
+    prepare,
     async zooscope({ address }, app) {
-      const lines = await app.runCommand(['find', address, '/many', 'field $.host = db-77', '-q']);
-      checkCount('hits', lines.length, Math.ceil((MANY_ZNODES - 77) / 97));
+      const args = ['export', address, '/many', ...options, '-o', createFileName(), '--json', '-q'];
+      checkCount('exported znodes', countCreated(await app.runCommand(args)), size);
     },
-  },
-];
+  });
+
+  return [
+    describeExport('export-small'),
+    describeExport('redact-small', '--redact'),
+    {
+      name: 'find-small',
+      prepare,
+      async zooscope({ address }, app) {
+        const lines = await app.runCommand(['find', address, '/many', 'field $.host = db-77', '-q']);
+        checkCount('hits', lines.length, Math.ceil((size - 77) / 97));
+      },
+    },
+  ];
+}
+
+/** The window looks for the secrets in the whole value of each hit. @param {number} size @returns {Job[]} */
+function describeHugeValueSearches(size) {
+  /** @param {Bench} bench */
+  const prepare = (bench) => createIfMissing(bench, '/huge', () => HUGE_YAML.build('/huge', size, 'stage'));
+
+  return [
+    { name: 'window-hits', prepare, zooscope: (_bench, app) => searchInWindow(app, 'below /huge value team-3', size) },
+    { name: 'window-no-hits', prepare, zooscope: (_bench, app) => searchInWindow(app, 'below /huge value team-9', 0) },
+  ];
+}
+
+/** @param {number} scale Multiplies the number of znodes in every job. */
+export function listJobs(scale) {
+  const toSize = (/** @type {number} */ usual) => Math.ceil(usual * scale);
+  return [
+    ...describeSettingJobs('20k', LARGE_YAML, toSize(500)),
+    ...describeSettingJobs('2k', SMALL_YAML, toSize(2_000)),
+    ...describeBulkChanges(toSize(20_000)),
+    ...describeSmallValueJobs(toSize(200_000)),
+    ...describeHugeValueSearches(toSize(200)),
+  ];
+}
