@@ -14,7 +14,9 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const outputs = ['main/cli.js', 'main/server.js', 'main/main.js', 'preload/preload.cjs', 'renderer/index.html'].map(
   (file) => join(root, 'out', file),
 );
-const sources = ['src', 'package.json', 'electron.vite.config.ts', 'scripts/lib/patch-js-yaml.mjs'].map((file) => join(root, file));
+const sources = ['src', 'package.json', 'electron.vite.config.ts', 'scripts/lib/patch-js-yaml.mjs'].map((file) =>
+  join(root, file),
+);
 const lockFile = join(root, 'out', '.building');
 
 /** @param {string} line */

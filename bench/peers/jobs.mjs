@@ -146,7 +146,8 @@ function describeBulkChanges(size) {
       zooscope: ({ address }, app) => app.runCommand(['sh', address, '--yes', '-c', `setAcl -R /tree ${ACL}`]),
       zkCli: (bench) => runZkCli(bench, 'setAcl', '-R', '/tree', ACL),
       async check({ inspector }) {
-        if (!(await inspector.hasAclId(`/tree${tree.paths.at(-1)}`, ACL_ID))) throw new Error('An ACL was not changed.');
+        if (!(await inspector.hasAclId(`/tree${tree.paths.at(-1)}`, ACL_ID)))
+          throw new Error('An ACL was not changed.');
       },
     },
   ];
