@@ -148,13 +148,13 @@ describe('the basic commands', () => {
   });
 
   test.each([
-    ['false | zooscope set $ZK /generated @-', 2, 'a=1'],
-    ['false | zooscope set $ZK /generated @- --yes', 2, 'a=1'],
-    ['false | zooscope set $ZK /generated @- --dry-run', 1, 'a=1'],
-    ['false | zooscope set $ZK /generated @- --field a', 2, 'a=1'],
-    [`false | zooscope sh $ZK txn 'set /generated @-'`, 2, 'a=1'],
-    ['false | zooscope set $ZK /generated @- --accept-empty', 0, ''],
-    [`zooscope set $ZK /generated '' && false | zooscope set $ZK /generated @-`, 0, ''],
+    [': | zooscope set $ZK /generated @-', 2, 'a=1'],
+    [': | zooscope set $ZK /generated @- --yes', 2, 'a=1'],
+    [': | zooscope set $ZK /generated @- --dry-run', 1, 'a=1'],
+    [': | zooscope set $ZK /generated @- --field a', 2, 'a=1'],
+    [`: | zooscope sh $ZK txn 'set /generated @-'`, 2, 'a=1'],
+    [': | zooscope set $ZK /generated @- --accept-empty', 0, ''],
+    [`zooscope set $ZK /generated '' && : | zooscope set $ZK /generated @-`, 0, ''],
     [': > empty && zooscope set $ZK /generated @empty', 0, ''],
     [': > empty && zooscope set $ZK /generated @- < empty', 0, ''],
   ])('%s exits with %i, and leaves %j', async (command, exitCode, value) => {
