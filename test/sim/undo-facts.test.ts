@@ -100,6 +100,19 @@ test('a move that leaves its source lists what it skipped, and a complete deleti
   expect(await findNewest()).toMatchObject({ exitCode: 0, isIncomplete: false, counts: { remove: 1 } });
 });
 
+test('the undo of a move that restores the source but cannot delete the copy is listed as incomplete', async () => {
+  const { run, undo, findNewest, listEntries } = await startSite({ '/t/a': 'a' });
+  const id = await run({ route: 'command', verb: 'move', from: '/t/a', path: '/t/b', policy: 'stop' });
+  await undo(id, 'command', false, { at: 0, denies: '/t/b' });
+
+  expect(await findNewest()).toMatchObject({ kind: 'undo', isIncomplete: true });
+  const entries = await listEntries();
+  expect(findRestToUndo(entries[0]!, entries)?.path).toBe('/t/b');
+
+  await undo(id);
+  expect(await findNewest()).not.toHaveProperty('isIncomplete');
+});
+
 /** Gives the undo records the form of 1.0.0-rc.9. A killed job has no summary in its archive in any release. */
 function rewriteAsRc9(home: string, address: string): void {
   for (const name of readdirSync(join(home, 'undo')).filter((each) => each.endsWith('.json'))) {

@@ -12,8 +12,11 @@ import { runMixedHistory } from './undo/mixed/run.ts';
 import { Site } from './undo/mixed/site.ts';
 
 const SEEDS = pickValueForRegularOrSoakRun({ regular: 40, soak: 2_000 });
-/** Killed and partial undos that are redone or repeated, and jobs that are resumed after another client's write. */
-const FORMER_FAILURES = [486, 587, 619, 713, 736, 760, 839, 1298, 1973];
+/**
+ * Undos of moves that fail in the target, killed and partial undos that are redone or repeated, and jobs that are resumed
+ * after another client's write.
+ */
+const FORMER_FAILURES = [184, 247, 486, 587, 619, 713, 736, 760, 839, 1298, 1973];
 
 const EXPECTED_STEPS = [
   ...ROUTES.flatMap((route) => ['set', 'delete', 'undo'].map((verb) => `${verb} in ${route}`)),

@@ -59,7 +59,7 @@ describe.each(['window', 'command'] as const)('a job in the %s that overwrites a
   async function resumeAfterOtherClient(znodes: Readonly<Record<string, string>>) {
     const fixture = await startSite(znodes);
     const { site, other } = fixture;
-    const copy = { ...COPY, route };
+    const copy = { ...COPY, route, isStepwise: true };
     const readFirstEntry = async () => {
       const [[{ operationId }]] = [...(await site.window.listChanges()).values()] as [HistoryChange];
       return (await site.window.call('history.entries', { operationId, from: 0, count: 1 })).entries;

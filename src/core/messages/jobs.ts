@@ -29,7 +29,7 @@ export const jobMessages = defineMessages('job', {
   countersNotKept:
     'the source was not deleted, because {n} sequence {n|counter|counters} could not be advanced in the target. Fix the listed failures and resume the job, or move without keeping the counters',
   undoTableVersions:
-    "the undo would leave the version of {paths} unequal to the metadata_version of the table's replicas, so that ClickHouse cannot alter the table. A version cannot be lowered. To undo it anyway, add --accept-table-version",
+    "the undo would leave the version of {paths} unequal to the metadata_version of the table's replicas, so that ClickHouse cannot alter the table. A version cannot be lowered. To undo it anyway, accept that in the preview, or run zooscope undo with --accept-table-version",
   serverHeap:
     'These writes can add about {size} to the heap of a server, including its copy of the last 500 transactions. Check that every server has that much free.',
   invalidFilter: 'invalid filter at character {position}: {problem}',

@@ -49,7 +49,8 @@ export type MoveRoute = v.InferOutput<typeof MoveRoute>;
 
 /** How the job of an operation has ended. */
 export const OperationOutcome = v.object({
-  counts: TransferCountsSchema,
+  /** Absent if the second side of an undo has failed without a write. */
+  counts: v.optional(TransferCountsSchema),
   isIncomplete: v.boolean(),
   /** Set for the job of a command. */
   exitCode: v.optional(v.number()),

@@ -177,6 +177,17 @@ export class JournalStore {
     return this.#write(line);
   }
 
+  /** Marks the sides that an undo has already finished. A failure is only logged. */
+  async markUndoIncomplete(jobId: string): Promise<void> {
+    const sides = [...this.#operations.values()].filter(
+      ({ operation }) => operation.jobId === jobId && operation.state === 'done' && operation.outcome === undefined,
+    );
+    for (const { operation, fileBytes } of sides) {
+      const incomplete = { ...operation, outcome: { isIncomplete: true } };
+      await this.#logFailure(operation.operationId, () => this.close(incomplete, fileBytes));
+    }
+  }
+
   /** Lets all entries of an operation be undone again. */
   reopen({ operation, fileBytes }: StoredOperation, isPartlyUndone: boolean): Promise<void> {
     const { operationId, nodes, bytes, outcome } = operation;

@@ -34,7 +34,7 @@ export interface InProgressJournalOperation extends UndoBeforeImageStore {
 /** The undo journal's methods that are needed to write one operation. */
 interface OperationStore {
   readonly base64: Base64Codec;
-  readonly ownStore: Pick<JournalStore, 'pack' | 'readLines' | 'rewrite'>;
+  readonly ownStore: Pick<JournalStore, 'pack' | 'readLines' | 'rewrite' | 'markUndoIncomplete'>;
   start(operation: HistoryOperation): Promise<AppendOnlyLog>;
   finish(log: AppendOnlyLog, operation: HistoryOperation, fileBytes: number): Promise<void>;
 }
@@ -110,6 +110,15 @@ export class JournalOperationWriter implements InProgressJournalOperation {
   }
 
   async end(incomplete?: OperationOutcome['counts']): Promise<void> {
+    await this.#close(incomplete);
+
+    // An empty operation is not retained, so the earlier side of the same undo must show the failure.
+    const { kind, jobId, nodes } = this.#operation;
+    if (incomplete !== undefined && nodes === 0 && kind === 'undo' && jobId !== undefined)
+      await this.#journal.ownStore.markUndoIncomplete(jobId);
+  }
+
+  async #close(incomplete: OperationOutcome['counts']): Promise<void> {
     const log = this.#log;
     if (log === null) return;
     this.#log = null;

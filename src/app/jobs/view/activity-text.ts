@@ -5,7 +5,7 @@ import { findOriginalWrite, isEntryRunning, revertsOriginal, type ActivityEntry 
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import type { HistoryOperation, OperationOutcome } from '../../history/contract/history.ts';
+import type { HistoryOperation } from '../../history/contract/history.ts';
 import { describeOutcome } from '../../history/core/changes.ts';
 import { countWrittenNodes, type TransferAction, type TransferJob } from './stores/jobs.ts';
 import { formatOperationName, formatOperationPath } from '../../history/view/operation-text.ts';
@@ -83,15 +83,19 @@ function describeWriteResult(
     return { result: t(archive === undefined ? 'history.states.kept' : 'activity.unfinished'), status: 'warning' };
   if (archive?.isPartial === true) return { result: t('activity.partialArchive'), status: 'warning' };
   const outcome = describeOutcome(operations);
-  if (outcome !== undefined) return describeCounts(outcome, operations[0]?.job === 'move');
+  if (outcome?.counts !== undefined)
+    return describeCounts(outcome.counts, outcome.isIncomplete, operations[0]?.job === 'move');
   if (kind === 'rename' || archive !== undefined) return { result: t('jobs.job.states.done'), status: 'success' };
 
   const nodes = operations.reduce((sum, each) => sum + each.nodes, 0);
-  return { result: count(`activity.results.${kind}`, nodes), status: 'success' };
+  const result = count(`activity.results.${kind}`, nodes);
+  if (outcome?.isIncomplete) return { result: t('activity.incomplete', { counts: result }), status: 'warning' };
+  return { result, status: 'success' };
 }
 
 function describeCounts(
-  { counts, isIncomplete }: OperationOutcome,
+  counts: TransferJob['counts'],
+  isIncomplete: boolean,
   isMove: boolean,
 ): Pick<ActivityEntryText, 'result' | 'status'> {
   const keepsSource = isMove && counts.leave + counts.fail > 0;

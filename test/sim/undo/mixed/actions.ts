@@ -26,7 +26,11 @@ export interface Undo {
   readonly overwrites: boolean;
 }
 
-export type Action = (Edit | Undo) & { readonly route: Route };
+export type Action = (Edit | Undo) & {
+  readonly route: Route;
+  /** Keeps a command from making a small copy in one transaction. */
+  readonly isStepwise?: boolean;
+};
 
 export interface ActionContext {
   readonly window: BackendWindow;
@@ -94,8 +98,10 @@ function toArguments(action: Action, { getAddress, resumes }: ActionContext): st
       const mirror = action.removesExtra ? ['--remove-extra', '--yes'] : [];
       return ['import', action.folder, ...target, '--policy', 'overwrite', ...mirror, mode];
     }
-    default:
-      return [action.verb, getAddress(action.from), action.from, ...target, '--policy', action.policy, mode];
+    default: {
+      const options = ['--policy', action.policy, mode, ...(action.isStepwise ? ['--keep-counters'] : [])];
+      return [action.verb, getAddress(action.from), action.from, ...target, ...options];
+    }
   }
 }
 

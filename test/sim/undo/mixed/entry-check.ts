@@ -38,6 +38,6 @@ export function findEntryMismatch(
   if (sides[0].archive === undefined) return undefined;
   const outcome = describeOutcome(sides);
   if (outcome?.exitCode !== exitCode) return `the entry has the exit code ${outcome?.exitCode}`;
-  const isCounted = disturbance?.end !== undefined || outcome?.counts.remove === deleted.size;
-  return isCounted ? undefined : `the entry counts ${outcome?.counts.remove} deletions instead of ${deleted.size}`;
+  const isCounted = disturbance?.end !== undefined || outcome?.counts?.remove === deleted.size;
+  return isCounted ? undefined : `the entry counts ${outcome?.counts?.remove} deletions instead of ${deleted.size}`;
 }

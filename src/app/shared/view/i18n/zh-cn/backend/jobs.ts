@@ -27,7 +27,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     countersNotKept:
       '目标中有 {n} 个顺序计数器未能推进，因此没有删除源节点。请解决列出的问题后继续任务，或在不保留计数器的情况下移动',
     undoTableVersions:
-      '撤销后 {paths} 的版本号将与该表各副本的 metadata_version 不一致，ClickHouse 将无法再对该表执行 ALTER。版本号无法调低。如仍要撤销，请添加 --accept-table-version',
+      '撤销后 {paths} 的版本号将与该表各副本的 metadata_version 不一致，ClickHouse 将无法再对该表执行 ALTER。版本号无法调低。如仍要撤销，请在预览中确认，或运行 zooscope undo 并添加 --accept-table-version',
     serverHeap:
       '这些写入可能使一台服务器的堆内存增加约 {size}，其中包括它保留的最近 500 个事务。请确认每台服务器都有足够的空闲堆内存。',
     invalidFilter: '筛选条件的第 {position} 个字符处有误：{problem}',
