@@ -175,7 +175,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
 
       expect([code, err]).toEqual([1, expect.stringContaining('--no-consistent')]);
       expect(out).toContain('"mayMixStates":true');
-      expect((await listTarget()).sort()).toEqual(['done', 'todo']);
+      expect((await listTarget()).toSorted()).toEqual(['done', 'todo']);
     });
 
     test.each(['cp -r', 'mirror'])('by %s writes nothing while jobs move, unless that is accepted', async (verb) => {
