@@ -11,7 +11,12 @@ interface TrackedZnode {
 
 /** A sibling is known in this many of the latest batches. An unknown one never reveals a value. */
 const KEPT_BATCHES = 3;
+const MAX_EARLIER_ITEMS = 20;
+/** Captures the list and the index in `args[2]`. */
+const LIST_ITEM = /^(.*)\[(\d+)\]$/s;
 const NAME_FIELD = /(?:^|[./])(?:name|key)$/i;
+
+const decodeStart = (data: Uint8Array): string => decodeUtf8(data, 0, Math.min(data.length, MAX_NAME_LENGTH)).trim();
 
 const getPrefix = (path: string): string => path.slice(0, Math.max(path.lastIndexOf('/'), path.lastIndexOf('.')) + 1);
 
@@ -19,6 +24,8 @@ export class SiblingTracker {
   /** The values of `name` and `key` that may make a sibling a secret, by the path before that word. These are few. */
   readonly #names = new Map<string, string[]>();
   #batches: (readonly string[])[] = [];
+  /** The start of each list item's value in those batches, by its path. */
+  #items: ReadonlyMap<string, string>[] = [];
   /** Most subtrees have no znode `key` or `value`, so this is built on demand. */
   #paths: Set<string> | null = null;
 
@@ -27,10 +34,14 @@ export class SiblingTracker {
     this.#batches = [...this.#batches, znodes.map(({ path }) => path)].slice(-KEPT_BATCHES);
     this.#paths = null;
 
+    const items = new Map<string, string>();
+    this.#items = [...this.#items, items].slice(-KEPT_BATCHES);
+
     for (const { path, data } of znodes) {
+      if (data !== null && path.endsWith(']')) items.set(path, decodeStart(data));
       if (data === null || !NAME_FIELD.test(path)) continue;
 
-      const name = decodeUtf8(data, 0, Math.min(data.length, MAX_NAME_LENGTH)).trim();
+      const name = decodeStart(data);
       const prefix = getPrefix(path);
       if (mayNameSecret(name)) this.#names.set(prefix, [...(this.#names.get(prefix) ?? []), name]);
     }
@@ -42,6 +53,14 @@ export class SiblingTracker {
       const paths = (this.#paths ??= new Set(this.#batches.flat()));
       return paths.has(prefix + name) || paths.has(`${prefix}${name}[0]`);
     };
-    return { names: this.#names.get(prefix) ?? [], has };
+    return { names: this.#names.get(prefix) ?? [], has, earlierItems: this.#listEarlierItems(path) };
+  }
+
+  #listEarlierItems(path: string): string[] {
+    const [, list, index = 0] = (path.endsWith(']') ? LIST_ITEM.exec(path) : null) ?? [];
+    const count = Math.min(Number(index), MAX_EARLIER_ITEMS);
+
+    const paths = Array.from({ length: count }, (_, at) => `${list}[${Number(index) - count + at}]`);
+    return paths.flatMap((each) => this.#items.flatMap((batch) => batch.get(each) ?? []));
   }
 }

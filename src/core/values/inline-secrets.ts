@@ -1,6 +1,6 @@
 /** Finds the secrets that are not written as `name=value` or `name: value`. The time must stay linear. */
 
-import { USER_AT_HOST } from './logins.ts';
+import { findLoginStart, USER_AT_HOST } from './logins.ts';
 import { matchAt, type FoundSecret, type HintedName, type SecretSpan, type SecretTest } from './secret-spans.ts';
 import { findInSql } from './sql-secrets.ts';
 
@@ -40,20 +40,28 @@ const URL_TOKEN = /https?\\?:\\?\/\\?\/(?![A-Za-z_-]{1,31}@)([\w-]{20,200})@/dg;
 /** Captures the password in Redis's `requirepass pw1`, also in a comment if nothing follows it. */
 const REDIS_PASSWORD =
   /^(?:(?:requirepass|masterauth|sentinel auth-pass \S+)[ \t]{1,200}([^\s=:].*)|# ?(?:requirepass|masterauth) ([^\s<]+)$)/dgm;
+/** Captures the password in a line of two words, as OpenLDAP, keepalived and a Dockerfile's `ENV` have them. */
+const SPACED_PASSWORD =
+  /^[ \t]{0,200}(?:rootpw|bindpw|auth_pass|ENV \w{0,100}(?:PASSWORD|SECRET|TOKEN))[ \t]{1,200}([^\s=:{]\S*?);?[ \t]{0,200}$/dgm;
 /** Captures the credential after a scheme, shortly after the header's name, as in `Authorization, Basic YTpi`. */
 const NEARBY_AUTHORIZATION =
-  /authorization(?:[\W\d]|value){1,60}(?:bearer|basic) ((?:[\w.~+/=-]|\\[/=]){1,65536})(?! \w)/dgi;
+  /authorization(?:[\W\d]|value){1,60}(?:bearer|basic|token) ((?:[\w.~+/=-]|\\[/=]){1,65536})(?! \w)/dgi;
 /** Captures a token after `Bearer`, but not a word as in `Bearer token`. */
 const BEARER_TOKEN = /\bBearer (?![A-Za-z][a-z]{0,15}[.]?(?![\w.~+/=-]))((?:[\w.~+/=-]|\\[/=]){6,65536})/dg;
 /** Captures a login after `Basic`. In Base64 of printable text, every fourth character is between `I` and `f`. */
 const BASIC_LOGIN = /\bBasic (?![A-Z]?[a-z]+\b)((?:[I-Za-f](?:[A-Za-z\d+/=]|\\[/=]){3}){2,1024})(?![\w+/=-])/dg;
 const JSON_WEB_TOKEN = /(?<![\w-])eyJ[\w-]{8,65536}\.[\w.-]{3,65536}/g;
-/** Matches the tokens of GitHub, GitLab, Slack, Stripe, OpenAI, Google and AWS, which have known prefixes. */
+/** Matches the tokens of GitHub, GitLab, Slack, Stripe, OpenAI and the clouds, which have known prefixes. */
 const PREFIXED_TOKEN =
-  /\b(?:(?:gh[pousr]_|github_pat_|glpat-|xox[abprs]-|[sr]k_live_|sk-(?=[\w-]{0,40}[A-Za-z\d]{20}))[\w-]{20,400}|AIza[\w-]{35}|A[KS]IA[A-Z\d]{16}\b)/g;
-const TOKEN_PREFIX_HINT = /gh[pousr]_|_pat_|glpat-|xox|k_live_|sk-|AIza|A[KS]IA/;
+  /\b(?:(?:gh[pousr]_|github_pat_|glpat-|xox[abprs]-|[sr]k_live_|sk-(?=[\w-]{0,40}[A-Za-z\d]{20}))[\w-]{20,400}|AIza[\w-]{35}|(?:A[KS]IA[A-Z\d]{16}|LTAI[A-Za-z\d]{12,30}|AKID[A-Za-z\d]{32})\b)/g;
+const TOKEN_PREFIX_HINT = /gh[pousr]_|_pat_|glpat-|xox|k_live_|sk-|AIza|A[KS]IA|LTAI|AKID/;
 /** Matches a password's hash in the format of crypt, as in an htpasswd file. Docker Compose doubles the dollar signs. */
-const PASSWORD_HASH = /\$\$?(?:2[abxy]|apr1|[56]|argon2id?)\$[\w$./=,+]{20,400}/g;
+const PASSWORD_HASH = /\$\$?(?:2[abxy]|apr1|[156]|argon2id?)\$[\w$./=,+]{20,400}/g;
+/** Captures what Jasypt or Spring has encrypted, and a password or its hash after a scheme of Spring Security or LDAP. */
+const ENCODED_PASSWORD = /(?:\bENC\(|(?<!\$)\{(?:cipher|noop|S?SHA\d{0,3}|S?MD5)\})((?:[\w+/=-]|\\[/=]){4,65536})/dg;
+const ENCODED_PASSWORD_HINT = /ENC\(|\{(?:cipher|noop|S?SHA|S?MD5)/;
+/** Captures the login of a Redis URL that has no colon, which clients take as the password. */
+const REDIS_URL_PASSWORD = /\bredis(?:s|-sentinel)?\\?:\\?\/\\?\/([^\s:/@"]{1,200})@/dg;
 /** Captures the secret part of a webhook's URL: Slack, Discord, Feishu, Teams, Telegram, Mattermost and Rocket.Chat. */
 const WEBHOOK_TOKEN =
   /(?:hooks\.slack\.com\\?\/\w{1,20}\\?\/|discord(?:app)?\.com\\?\/api\\?\/webhooks\\?\/|\/bot\\?\/(?:v2\\?\/)?hook\\?\/|\.office(?:365)?\.com\\?\/webhook(?:b2)?\\?\/|api\.telegram\.org\\?\/bot(?=\d)|\/hooks\\?\/(?=[A-Za-z\d]{17}))((?:[\w@:/-]|\\\/){1,1000})/dg;
@@ -96,6 +104,7 @@ export const FORM_HINT = new RegExp(
   [
     /@|%40|bearer |basic |eyJ|hook|telegram|sig\\?=|\(\s{0,200}\\{0,2}'|identified|,ROLE_|\$[a\d]/,
     TOKEN_PREFIX_HINT,
+    ENCODED_PASSWORD_HINT,
     CLIENT_HINT,
   ]
     .map(({ source }) => source)
@@ -108,6 +117,7 @@ const PATTERNS: readonly (readonly [hint: RegExp, pattern: RegExp])[] = [
   [/@/, PASSWORD_AFTER_EMAIL],
   [/@/, PASSWORD_WITH_SLASH],
   [/@/, URL_TOKEN],
+  [/@/, REDIS_URL_PASSWORD],
   [/[@%]\\?:/, ANY_HOST_PASSWORD],
   [/PRIVATE KEY/, PRIVATE_KEY],
   [/@(?:tcp|unix|cloudsql|\/\w)/, DSN_PASSWORD],
@@ -120,10 +130,12 @@ const PATTERNS: readonly (readonly [hint: RegExp, pattern: RegExp])[] = [
   [/eyJ/, JSON_WEB_TOKEN],
   [TOKEN_PREFIX_HINT, PREFIXED_TOKEN],
   [/\$[a\d]/, PASSWORD_HASH],
+  [ENCODED_PASSWORD_HINT, ENCODED_PASSWORD],
   [/hook|telegram/, WEBHOOK_TOKEN],
   [/sig\\?=|-Signature/, URL_SIGNATURE],
   [/addauth/, ADDAUTH_PASSWORD],
   [/requirepass|masterauth|auth-pass/, REDIS_PASSWORD],
+  [/pw[ \t]|auth_pass|ENV /, SPACED_PASSWORD],
   [CLIENT_HINT, CLIENT_PASSWORD],
   [/,ROLE_/, PASSWORD_BEFORE_ROLE],
   [/%40/, ENCODED_URL_PASSWORD],
@@ -132,6 +144,9 @@ const PATTERNS: readonly (readonly [hint: RegExp, pattern: RegExp])[] = [
 
 /** Captures a dotted name, its last part and its value, in a line such as `spark.ssl.keyPassword  pw1`. */
 const SPACED_SETTING = /^((?:[\w-]{1,100}\.){1,20}([\w-]{1,100}))[ \t]{1,200}([^\s=:]\S*)[ \t]*$/dmy;
+/** Captures the name and the value of a header that Spring Cloud Gateway or nginx adds: `AddRequestHeader=X-Token, t0k3n`. */
+const ADDED_HEADER =
+  /(?:(?:Add|Set)(?:Request|Response)(?:Header|Parameter)\\?= ?|proxy_set_header {1,99})([\w.-]{1,200})[, ] {0,99}["']?((?:[^\s"'<;\\]|\\[/=:]){1,65536})/dg;
 /** Captures the name and the value in `%3Fpassword%3Dpw1`. The value ends where a nested URL's parameters begin. */
 const ENCODED_PARAMETER = /(?:%3F|%26)([\w.-]{1,200})%3D((?:(?!%26|%3F[\w.-]{1,200}%3D)[\w%.*+~!-]){1,65536})/dgi;
 
@@ -170,6 +185,17 @@ export function* findInSpacedLines(
   }
 }
 
+/** Whether an argument holds a password, as it does after `--password`, or as `-ppw1` after `mysql`. */
+export function isSecretArgument(earlierArguments: readonly string[], argument: string): boolean {
+  // An item of several words is a command of its own, in which only the password is masked.
+  if (argument.includes(' ') && earlierArguments.at(-1)?.startsWith('--') !== true) return false;
+
+  const lead = `${earlierArguments.join(' ')} `;
+  return [CLIENT_PASSWORD, OPTION_ARGUMENT].some((pattern) =>
+    findMatches(lead + argument, pattern).some(({ start }) => start >= lead.length),
+  );
+}
+
 export function* findInlineSecrets(
   text: string,
   names: readonly HintedName[],
@@ -179,6 +205,11 @@ export function* findInlineSecrets(
   if (text.includes('@')) yield* findInUserLists(text);
   yield* findInSql(text);
   yield* findInSpacedLines(text, names, isSecret);
+
+  for (const match of text.matchAll(ADDED_HEADER)) {
+    const [, name = '', value = ''] = match;
+    if (isSecret(name) || findLoginStart(name, value) === 0) yield { ...toSpan(text, match), name };
+  }
 
   for (const match of text.includes('%3') ? text.matchAll(ENCODED_PARAMETER) : []) {
     const [, name = ''] = match;

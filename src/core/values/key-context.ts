@@ -87,7 +87,7 @@ function readXmlContext(before: string, after: string): KeyContext {
   // In `<entry key="a">b</entry>`, the content is the value.
   const tag = before.slice(before.lastIndexOf('<')) + after.slice(0, after.indexOf('>') + 1);
   const hasValue = /\svalue(?:-ref)? ?=/.test(tag) || /^<(?:entry|prop)\s/.test(tag);
-  return toContext(hasValue ? ['value'] : []);
+  return toContext(hasValue ? ['value'] : [], /^<(\S*)/.exec(tag)?.[1]);
 }
 
 /** Returns a function that gives the context of a value, or null if its setting is not named `key`. */

@@ -13,6 +13,8 @@ export interface KeyContext {
 /** The items of such a list usually have a real key. */
 const KEY_HOLDERS =
   /user|client|consumer|account|tenant|partner|merchant|\bapps?\b|application|\bapis?\b|provider|server|host|peer|endpoint|auth|login|access|cert|tls|ssl|ssh|sign|crypt|cipher|jw[kt]|hook|licen|key|secur/;
+/** Below these, a key is real even beside a `value`. Both the key and the value of Nacos's `server.identity` are. */
+const CRYPTOGRAPHY = /crypt|cipher|\b(?:aes|des|rsa|sm[24]|hmac|jw[kt]|sign|signing|signature|tls|ssl)\b|identity$/;
 /** A list item's key is a name only if it reads like one. `k8s` is the one common word with a digit. */
 const NAME_OF_WORDS = /^(?:[\p{L}_./:{}$*-]|k8s){1,200}$/u;
 
@@ -25,8 +27,8 @@ export function isIdentifierKey(value: string, context: KeyContext): boolean {
   const { parent, isListItem, hasSibling } = context;
   // Kubernetes names the entry of a Secret or a ConfigMap in this way.
   if (parent.endsWith('KeyRef')) return true;
-  // Both the key and the value of Nacos's `server.identity` are credentials.
-  if (looksGenerated(value) || isSecretName(parent) || /identity$/i.test(parent) || hasSibling('secret')) return false;
+  if (looksGenerated(value) || hasSibling('secret')) return false;
+  if (isSecretName(parent) || CRYPTOGRAPHY.test(toWords(parent))) return false;
   if (hasSibling('value') || hasSibling('values') || isDubboRule(context)) return true;
 
   return isListItem && parent !== '' && !KEY_HOLDERS.test(toWords(parent)) && NAME_OF_WORDS.test(value);

@@ -3,20 +3,20 @@
 import { looksGenerated, toWords } from './secret-names.ts';
 
 /** Every name of such a setting has one of these. */
-export const LOGIN_NAME_HINT = /digest|auth|key|identity|salt|cookie|licen[cs]e|sign|user[s_]|payload|info/i;
+export const LOGIN_NAME_HINT = /digest|auth|key|identity|salt|pepper|crypt|cookie|licen[cs]e|sign|user[s_]|payload|info|(?:\b|_)[as]k\b/i;
 
 /** Matches Storm's `auth.payload`, Confluent's `basic.auth.user.info`, and the like. Any value of theirs is a secret. */
 const CREDENTIAL_NAME =
-  /(?:auth ?payload|auth ?user ?info|masterauth|access ?key ?id|identity value|erlang cookie|(?:^| )salt)$|azure account key /;
+  /(?:auth ?payload|auth ?user ?info|masterauth|access ?key ?id|identity value|erlang cookie|(?:^| )(?:salt|pepper))$|azure account key /;
 /** Matches a name for the material of a key, such as `aes-key-value` or a kubeconfig's `client-key-data`. */
 const KEY_MATERIAL_NAME =
-  /(?:^| |client)key (?:value|data|content|material|string|bytes|base64|hex|pem)$|clientkeydata$/;
+  /(?:^| |client)key (?:value|data|content|material|string|bytes|base64|hex|pem) ?\d*$|clientkeydata$/;
 /** Matches `digest`, `superDigest`, `authInfo` or ClickHouse's `identity`. These may also hold a checksum or a name. */
 const LOGIN_NAME = /(?:^| )(?:digest|auth ?info|auth data|identity)$/;
-/** Matches `redis.auth`, but not the `client-auth` of TLS, or a switch such as `requireAuth`. */
-const AUTH_NAME = /(?:^| )(?<!(?:client|require|enable|disable|skip|use|no) )auth$/;
-/** A generated value is a secret under these names, such as `routing_key` or `cookie.hash`. */
-const TOKEN_NAME = /(?:^| )(?:keys?\d*|auth|cookie|licen[cs]e|sign|signature)(?: |$)/;
+/** Matches `redis.auth` and a mailbox's `authCode`, but not the `client-auth` of TLS, or a switch such as `requireAuth`. */
+const AUTH_NAME = /(?:^| )(?<!(?:client|require|enable|disable|skip|use|no) )auth$|(?:^| )auth code$/;
+/** A generated value is a secret under these names, such as `routing_key`, `cookie.hash` or `oss.sk`. */
+const TOKEN_NAME = /(?:^| )(?:keys?\d*|auth|cookie|licen[cs]e|sign|signature|[as]k|crypto?|encrypt)(?: |$)/;
 const DESCRIPTION_NAME = / (?:class|name|path|file|location|ur[il]|client id)$/;
 const USERS_NAME = /(?:^| )users(?: \d+)?$/;
 
@@ -41,7 +41,7 @@ const COOKIE = /^[\w.-]{1,200}=\S/;
 export const USER_AT_HOST = /[\w.-]{1,200}@[\w.%-]{0,200}\\?:/;
 const LEADING_USER_AT_HOST = new RegExp(`^${USER_AT_HOST.source}(?=\\S)`);
 
-const ANY_LOGIN_NAME = [CREDENTIAL_NAME, KEY_MATERIAL_NAME, LOGIN_NAME, TOKEN_NAME, USERS_NAME, /authorization$/];
+const ANY_LOGIN_NAME = [CREDENTIAL_NAME, KEY_MATERIAL_NAME, LOGIN_NAME, AUTH_NAME, TOKEN_NAME, USERS_NAME, /authorization$/];
 
 /** Whether some value would be a credential under a name. */
 export function mayNameLogin(name: string): boolean {
@@ -68,7 +68,7 @@ export const isUserAndPassword = (value: string): boolean => USER_AND_PASSWORD.t
  */
 export function findLoginStart(name: string, value: string): number | null {
   const words = toWords(name);
-  if (words.endsWith('authorization')) return SCHEME.exec(value)?.[0].length ?? (isGeneratedWord(value) ? 0 : null);
+  if (words.endsWith('authorization')) return SCHEME.exec(value)?.[0].length ?? (isBareCredential(value) ? 0 : null);
   if (USERS_NAME.test(words)) return LEADING_USER_AT_HOST.exec(value)?.[0].length ?? null;
 
   return holdsLogin(words, value) ? 0 : null;
@@ -76,15 +76,19 @@ export function findLoginStart(name: string, value: string): number | null {
 
 const isGeneratedWord = (value: string): boolean => /^[\w+=-][\w+/=.:-]*$/.test(value) && looksGenerated(value);
 
+/** Whether the value of `auth` or `Authorization` is a credential, and not a setting. */
+function isBareCredential(value: string): boolean {
+  const withoutComment = value.replace(/ +#.*/, '');
+  // Several words are a sentence, unless they are a login whose password has a space.
+  const isLogin = !/\s/.test(withoutComment) || isUserAndPassword(value);
+  return isLogin && !AUTH_SETTINGS.some((pattern) => pattern.test(withoutComment));
+}
+
 function holdsLogin(words: string, value: string): boolean {
   if (CREDENTIAL_NAME.test(words) || KEY_MATERIAL_NAME.test(words)) return true;
   if (LOGIN_NAME.test(words)) return isUserAndPassword(value);
   if (words.endsWith('cookie') && COOKIE.test(value)) return true;
 
-  if (AUTH_NAME.test(words)) {
-    // Several words are a sentence, unless they are a login whose password has a space.
-    const isLogin = !/\s/.test(value.replace(/ +#.*/, '')) || isUserAndPassword(value);
-    return isLogin && !AUTH_SETTINGS.some((pattern) => pattern.test(value.replace(/ +#.*/, '')));
-  }
+  if (AUTH_NAME.test(words)) return isBareCredential(value);
   return TOKEN_NAME.test(words) && !DESCRIPTION_NAME.test(words) && isGeneratedWord(value);
 }

@@ -8,7 +8,7 @@ export const DESCRIPTIVE_NAME =
   /(?:[\W_](?:ttl|ur[il]|timeout|service)|Ttl|Ur[il]|Timeout|Service|TTL|UR[IL]|TIMEOUT|SERVICE)$/;
 /** Matches the end of a name such as `routing-key`, whose key selects something. */
 const IDENTIFIER_KEY =
-  /(?:^| )(?:routing|binding|shard|sharding|partition|topology|sort|sorting|row|foreign|unique|cache|lock|label|tag|group|sonar project) keys?$/;
+  /(?:^| )(?:routing|binding|shard|sharding|partition|topology|sort|sorting|row|foreign|unique|cache|lock|label|tag|group|data source|sonar project) keys?$/;
 /** Matches the fields with which Kubernetes and Helm refer to a secret that is stored elsewhere. */
 const SECRET_REFERENCE = /(?:^|\.)(?:\w*[sS]ecret(?:Key)?Ref|imagePullSecrets|pullSecrets|existingSecret)$/;
 /** Matches the name of such a secret. In `secret.name`, the value may be the secret itself. */
@@ -45,6 +45,7 @@ const REFERENCES = [
   /^\$\$?\{[A-Za-z_][\w.-]*(?::-?|:?\?[\w ]*)?\}$/,
   /^\$\$?(?:[A-Z]+_)+(?:PASSWORD|PASS|PWD?|SECRET|TOKEN|KEY|INFO|SOURCE)$/,
   /^\{\{-? *\.Values\.[\w.]+(?: *\| *\w+)* *-?\}\}$/,
+  /^\{\{ [A-Za-z_][\w.]* \}\}$|^\$\([A-Z][A-Z\d_]*\)$/,
   /^(?:\/run\/secrets\/|classpath:)[\w./-]+$/,
 ];
 
@@ -56,7 +57,8 @@ const namesOwner = (name: string): boolean =>
 
 /** Whether a name is secret only because of such a key. logins.ts still hides a generated one, such as PagerDuty's. */
 function isIdentifierName(name: string): boolean {
-  if (!/keys?$/i.test(name)) return false;
+  // `cache.key` is a bare `key` below `cache`, as it is in nested YAML.
+  if (!/(?<!\.)keys?$/i.test(name)) return false;
 
   const words = toWords(name);
   return IDENTIFIER_KEY.test(words) && !isSecretName(words.replace(IDENTIFIER_KEY, '')) && !MAP_WORD.test(words);

@@ -5,11 +5,11 @@ export const SECRET_NAME_HINT = /pass|ps?w|psk|secret|token|cred|key|密|秘|口
 
 /** Each matches a word that indicates a secret, also as the end of a longer one such as `dbpassword`. */
 const SECRET_WORDS = [
-  /passwords?|passwd|pwd|passphrase|passcode|secrets?|tokens?|credentials?|密码|密钥|秘钥|口令/,
+  /passwords?|passwd|pwd|passphrase|passcode|secrets?|secretid|tokens?|credentials?|密码|密钥|秘钥|口令/,
   /^(?:psw|psk|creds)/,
   /^(?:bind|root|admin|user|db)?pw/,
   /^(?!(?:by|com|encom|sur|over|under|tres|multi|low|high|band|proxy)pass)\w{0,20}pass/,
-  /(?:api|app|auth|private|access|account|secret|encryption|aes|sign|signing|master|shared|licen[cs]e)key/,
+  /(?:api|app|auth|priv|private|access|account|secret|encrypt|encryption|aes|sign|signing|master|shared|licen[cs]e)key/,
 ];
 const SECRET_WORD = new RegExp(`(?:${SECRET_WORDS.map(({ source }) => source).join('|')})\\d{0,3}$`);
 const SECRET_WORD_START = /(?:^| )(?:pass|pw|secret|token|cred)/;

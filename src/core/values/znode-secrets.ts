@@ -3,6 +3,7 @@
  * but never less. Whatever is unknown counts towards a secret.
  */
 
+import { isSecretArgument } from './inline-secrets.ts';
 import { isIdentifierKey, readKeyName } from './key-identifiers.ts';
 import { findLoginStart, mayNameLogin, suggestsLogin } from './logins.ts';
 import { isMaskedName } from './masks.ts';
@@ -15,6 +16,8 @@ export interface ZnodeSiblings {
   /** The values of the siblings `name` and `key`. Those for which `mayNameSecret` is false may be omitted. */
   readonly names: readonly string[];
   readonly has: (name: string) => boolean;
+  /** The values of the items before a list's item, which may be the arguments of a command. */
+  readonly earlierItems?: readonly string[];
 }
 
 const UNKNOWN_SIBLINGS: ZnodeSiblings = { names: [], has: () => false };
@@ -50,6 +53,7 @@ function isSecretByName(path: string, text: string | undefined, siblings: ZnodeS
 
 /** Of the znodes named `value`, only a list item's is presumed to have a `name` that is unknown. */
 function isSecretBySibling(path: string, text: string | undefined, siblings: ZnodeSiblings): boolean {
+  if (text !== undefined && siblings.earlierItems?.length) return isSecretArgument(siblings.earlierItems, text.trim());
   if (!VALUE_FIELD.test(path)) return false;
   if (!siblings.has('name') && !siblings.has('key') && LIST_ITEM_VALUE.test(path)) return true;
   if (text === undefined) return siblings.names.some(mayNameSecret);

@@ -11,6 +11,7 @@ import { maskEmbeddedPasswords } from '#core/model/connect-string.ts';
 import { ZooError } from '#core/model/errors.ts';
 import type { AppendOnlyLog } from '#core/transfer/ports.ts';
 import { findSecretSpans, isSecretName } from '#core/values/secrets.ts';
+import { isSecretValue } from '#core/values/znode-secrets.ts';
 import type { LogFolder } from '#app/shared/service/ports.ts';
 import { maskCommandPasswords } from '../core/mask-command.ts';
 
@@ -18,12 +19,14 @@ export const MAX_COMMAND_HISTORY_LINES = 1_000;
 const RECORD_VERSION = 1;
 const MAX_LINE_LENGTH = 4_096;
 
+const WRITE_COMMAND = /\b(?:set|create)\b/i;
+
 const isPrivate = (line: string): boolean =>
   /^\s|add_?auth|digest:|auth:|:\/\/[^/\s]*@/i.test(line) ||
   maskCommandPasswords(line) !== line ||
   findSecretSpans(line).length > 0 ||
   /--field[\s=]+\S*(?:digest|auth|key.?data)/i.test(line) ||
-  (line.includes('--format') && /\b(?:set|create)\b/i.test(line)) ||
+  (WRITE_COMMAND.test(line) && (line.includes('--format') || line.split(/[\s'"]+/).some((word) => isSecretValue(word)))) ||
   line
     .split(/[\s=:]+/)
     .slice(1)
@@ -36,7 +39,7 @@ interface WorkingDirectories {
 
 /** A relative path hides the znode's name from `isPrivate`, and so does `cd -` earlier in the same line. */
 const runsInSecretZnode = (line: string, { directory, previousDirectory }: WorkingDirectories): boolean =>
-  isSecretName(directory) || (/\bcd\s[\s'"\\]*-/.test(line) && isSecretName(previousDirectory));
+  isSecretName(directory) || (WRITE_COMMAND.test(line) && isSecretValue(directory)) || (/\bcd\s[\s'"\\]*-/.test(line) && isSecretName(previousDirectory));
 
 /** Parses one log record of the form `{"version":1,"line":"ls /"}`. Returns an empty array if the record is invalid. */
 function parseLogRecord(stored: string): string[] {

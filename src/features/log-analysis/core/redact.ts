@@ -3,6 +3,7 @@
  * text that it has scanned, so the time is linear in the length of the line.
  */
 
+import { suggestsLogin } from '#core/values/logins.ts';
 import {
   findSecretSpans,
   isSecretName,
@@ -223,6 +224,9 @@ const ELEMENT_TEXT = /^(\s*)[^<\s][^<]*/g;
 /** Matches a setting whose value is on the next line. The second group is the indicator of a block in YAML. */
 const OPEN_SETTING = /(?<![\w.-])([\w.-]{1,200})"? ?[:=] ?(?:([|>][+-]?)|\\)?\s{0,20}$/;
 const BLOCK_TEXT = /^(\s*)\S.*/g;
+/** Captures the indentation and the name of a YAML map or list, whose entries follow. */
+const OPEN_MAP = /^( {0,200})([\w.-]{1,200}):\s{0,20}$/;
+const MAP_ENTRY_VALUE = /^( +(?:(?:- )?[\w.-]{1,200}: |- (?![\w.-]{1,200}:(?:\s|$))))\S.*/g;
 /** Kubernetes lists the arguments of a container on separate lines. */
 const OPEN_OPTION = /^\s*(?:- )?"?--?[\w.-]{0,60}(?:password|passwd|storepass|keypass|secret|token)"?,?\s*$/i;
 const ARGUMENT_TEXT = /^(\s*(?:- )?)(?!"?-)\S.*/g;
@@ -239,6 +243,8 @@ interface SourceState {
   settingLinesLeft: number;
   /** Matches the secret in the next line, if this line has ended with its name. */
   nextValue: RegExp | null;
+  /** The indentation of the secret name whose YAML map is open. */
+  mapIndent: number | null;
 }
 
 const createState = (): SourceState => ({
@@ -246,6 +252,7 @@ const createState = (): SourceState => ({
   followsKeyBody: false,
   settingLinesLeft: 0,
   nextValue: null,
+  mapIndent: null,
 });
 
 /** Redacts the lines of one file in order, because a secret may span several lines of one process. */
@@ -276,7 +283,7 @@ export class LogRedactor {
 
   private redactBody(line: string): string {
     let text = this.redactKeyBody(line);
-    text = this.redactAnnouncedValue(text);
+    text = this.redactMapEntry(this.redactAnnouncedValue(text));
     this.trackOpenConstructs(line, text);
 
     for (const { kind, hint, pattern } of PATTERNS)
@@ -293,6 +300,12 @@ export class LogRedactor {
     const { nextValue, settingLinesLeft } = this.state;
     const text = nextValue === null ? line : this.replaceMatches(line, nextValue, 'password');
     return settingLinesLeft > 0 ? this.replaceMatches(text, SETTING_VALUE, 'password') : text;
+  }
+
+  private redactMapEntry(line: string): string {
+    const { state } = this;
+    if (state.mapIndent !== null && line.search(/[^ ]/) <= state.mapIndent) state.mapIndent = null;
+    return state.mapIndent === null ? line : this.replaceMatches(line, MAP_ENTRY_VALUE, 'password');
   }
 
   /**
@@ -322,9 +335,12 @@ export class LogRedactor {
     const [, setting, block] = OPEN_SETTING.exec(line) ?? [];
     if (setting !== undefined && isSecretName(setting)) state.nextValue = block ? BLOCK_TEXT : QUOTED_TEXT;
 
+    const [, margin = '', map] = OPEN_MAP.exec(line) ?? [];
+    if (map !== undefined && isSecretName(map)) state.mapIndent ??= margin.length;
+
     const [, variable, property] = SETTING_NAME.exec(text) ?? [];
-    if (variable !== undefined && isSecretName(variable)) state.settingLinesLeft = 1;
-    if (property !== undefined && isSecretName(property)) state.settingLinesLeft = MAX_SETTING_LINES;
+    if (variable !== undefined && namesSecret(variable)) state.settingLinesLeft = 1;
+    if (property !== undefined && namesSecret(property)) state.settingLinesLeft = MAX_SETTING_LINES;
   }
 
   /** Dubbo names its znodes with percent-encoded URLs. */
@@ -380,6 +396,8 @@ export class LogRedactor {
     return isLastLine ? line.replace(KEY_LAST_LINE, REDACTED) : text;
   }
 }
+
+const namesSecret = (name: string): boolean => isSecretName(name) || suggestsLogin(name);
 
 /** Whether the text ends with the start tag of an element that holds a secret. */
 function opensSecretElement(text: string, isInSecretSetting: boolean): boolean {

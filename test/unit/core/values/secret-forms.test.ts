@@ -11,6 +11,7 @@ import { redactValue } from '#core/values/redaction/redact-value.ts';
 import { maskSecretsInLines, replaceSpans } from '#core/values/secrets.ts';
 import { isSecretValue } from '#core/values/znode-secrets.ts';
 import { BUILT_IN_LENSES } from '#features/lenses/core/built-in.ts';
+import { maskAndTruncateValue } from '#features/lenses/core/kit/fields.ts';
 import { listSecretPatterns } from '#features/lenses/service/lens-registry.ts';
 import { redactLogText } from '#features/log-analysis/core/redact.ts';
 import { SYNTAXES } from '#test/support/setting-syntaxes.ts';
@@ -125,6 +126,21 @@ describe('a secret is hidden on every surface, in every syntax and layout', () =
     ['sql', `CREATE USER ann IDENTIFIED WITH plaintext_password BY '${MARK}'`, /^Spring$/],
     ['sql', `ENGINE = MySQL('db:3306', 'shop', 't', 'root', '${MARK}')`, /^Spring$/],
     ['command', `mysqladmin ping -uroot -p${MARK}`],
+    ['group.key', MARK, /environment|shell|Compose|Kubernetes/],
+    ['headers.Authorization', MARK, LISTS],
+    ['filter', `AddRequestHeader=X-Api-Key, ${MARK}`],
+    ['filter', `SetRequestHeader=Authorization, ${MARK}`],
+    ['mail.authCode', MARK, LISTS],
+    ['encrypt.key.value1', MARK, LISTS],
+    ['tls.privkey', MARK],
+    ['sms.secretid', MARK],
+    ['hash.pepper', MARK, LISTS],
+    ['oss.sk', `0a1b2c3d4e5f6a7b8c9d${MARK}`, LISTS],
+    ['kerberos.crypto', `0a1b2c3d4e5f6a7b8c9d${MARK}`, LISTS],
+    ['oss.id', `LTAI5t0a1b2c3d4e5f${MARK}`],
+    ['db.login', `ENC(${MARK})`],
+    ['ann', `{noop}${MARK}`],
+    ['redis.address', `redis://${MARK}@cache:6379`],
   ])('%s = %s', async (name, value, skipped) => {
     const znodes = plant(name, value, skipped);
     expect(listLeaks(znodes).length).toBeGreaterThan(20);
@@ -162,8 +178,38 @@ describe('a secret is hidden on every surface, in every syntax and layout', () =
     ['users.properties', `ann=${MARK},ROLE_USER\n`],
     ['setup', `sqlcmd -U sa -P ${MARK}\nmc alias set s3 http://s3:9000 ann ${MARK}\n`],
     ['env[0]/value', MARK],
+    ['app.yml', `encrypt:\n  key: ${MARK}\n  value: a\n`],
+    ['app.xml', `<aes key="${MARK}" value="a"/>`],
+    ['slapd.conf', `rootdn cn=admin\nrootpw ${MARK}\n`],
+    ['nginx.conf', `location / {\n  proxy_set_header X-Api-Key ${MARK};\n}\n`],
   ])('%s with %j', async (path, text) => {
     expect(listLeaks(await showEverywhere([[path, text]]))).toEqual([]);
+  });
+
+  test('the password among the arguments of a command, where each is a znode', async () => {
+    const toList = (name: string, items: string[]): Znodes => items.map((item, at) => [`${name}[${at}]`, item]);
+    const znodes = [
+      ...toList('args', ['--db-password', MARK, '--host', 'db-1']),
+      ...toList('test', ['CMD', 'mysql', '-uroot', `-p${MARK}`, 'shop']),
+    ];
+
+    const exported = await exportRedacted(znodes);
+    expect(exported.filter(([, text]) => text === 'REDACTED').map(([path]) => path)).toEqual(['args[1]', 'test[3]']);
+    expect(listLeaks(await patch([], znodes))).toEqual([]);
+  });
+
+  test.each([
+    `env:\n  - name: redis.auth\n    value: ${MARK}\nport: 2181`,
+    `<name>fs.azure.account.key.shop</name>\n<value>${MARK}</value>\n<port>2181</port>`,
+    `app:\n  tokens:\n    ann: ${MARK}\n    old:\n      - ${MARK}\n  port: 2181`,
+  ])('a log with the name on an earlier line: %j', (text) => {
+    expect(redactLogText(text)).not.toContain(MARK);
+    expect(redactLogText(text)).toContain('2181');
+  });
+
+  test("a lens's field", () => {
+    expect(maskAndTruncateValue('redis.auth', MARK)).toBe('••••••');
+    expect(maskAndTruncateValue('mail.auth', 'basic')).toBe('basic');
   });
 });
 
@@ -182,6 +228,11 @@ describe('an ordinary setting keeps its value', () => {
     ['db.password-file', '/etc/db/password'],
     ['tls.secretName', 'shop-tls'],
     ['docs.title', 'Basic RabbitMQ'],
+    ['canal.dataSourceKey', 'orders'],
+    ['hadoop.security.authorization', 'simple'],
+    ['languages.sk', 'Slovak'],
+    ['filter', 'AddRequestHeader=X-Zone, east'],
+    ['db.password', '$(DB_PASSWORD)'],
   ])('%s = %s, in every syntax and layout', async (name, value) => {
     const znodes = plant(name, value, LISTS);
     const exported = new Map(await exportRedacted(znodes));
@@ -203,6 +254,7 @@ describe('an ordinary setting keeps its value', () => {
     ['config/users/data', '{"pool": 5}'],
     ['services/auth', '{"host": "sso", "port": 8443}'],
     ['counter/value', '17'],
+    ['app.yml', 'user: ann\npassword: "{{ db_password }}"\n'],
     ['redis.conf', '# Clients issue AUTH <PASSWORD> before any command.\n#\nport 6379\n'],
     ['db/password', 'REDACTED'],
     ['app.yml', 'password: REDACTED\nurl: redis://app:REDACTED@cache\n'],

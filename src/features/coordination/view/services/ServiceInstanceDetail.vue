@@ -16,7 +16,7 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
 import DetailPane from '#app/shared/view/components/patterns/DetailPane.vue';
-import { isMaskedName } from '#core/values/masks.ts';
+import { findMaskedSpans, isMaskedName } from '#core/values/masks.ts';
 import {
   getDubboLoadBalanceRule,
   isServiceConsumerRow,
@@ -88,7 +88,8 @@ const loadBalancingText = computed(() => {
   );
 });
 const metadata = computed(() => instance.instance?.metadata ?? []);
-const isHidden = (name: string): boolean => isMaskedName(name) && !revealedSecrets.value.has(name);
+const isHidden = (name: string, value: string): boolean =>
+  (isMaskedName(name) || findMaskedSpans(value, name).length > 0) && !revealedSecrets.value.has(name);
 </script>
 
 <template>
@@ -107,7 +108,7 @@ const isHidden = (name: string): boolean => isMaskedName(name) && !revealedSecre
       <dl>
         <template v-for="{ name, value } in metadata" :key="name">
           <dt class="muted">{{ escapeForDisplay(name) }}</dt>
-          <dd v-if="isHidden(name)">
+          <dd v-if="isHidden(name, value)">
             {{ t('coordination.services.detail.hidden') }}
             <button type="button" class="link" @click="revealedSecrets = new Set([...revealedSecrets, name])">
               {{ t('coordination.services.detail.show') }}

@@ -52,7 +52,7 @@ export const splitCommaList = (value: unknown): string[] =>
  * the text are masked, and long text is truncated.
  */
 export function maskAndTruncateValue(name: string, value: string): string {
-  return isSecretName(name) ? SECRET_MASK : truncateForDisplay(maskSecretsInText(value));
+  return isSecretName(name) ? SECRET_MASK : truncateForDisplay(maskSecretsInText(value, name));
 }
 
 export const truncateForDisplay = (text: string): string => truncateText(text, MAX_CHARACTERS);

@@ -142,10 +142,13 @@ test('the command history restores stored lines and never stores sensitive ones'
     await first.add(line, { directory: '/', previousDirectory: '/' });
   await first.add('set /a --field zk.digest app:pw1', { directory: '/', previousDirectory: '/' });
   await first.add('set . hunter2', { directory: '/dbpassword', previousDirectory: '/' });
+  await first.add('set /redis/auth hunter2', { directory: '/', previousDirectory: '/' });
+  await first.add('set . app:hunter2', { directory: '/zk/digest', previousDirectory: '/' });
+  await first.add('get /redis/auth', { directory: '/zk/digest', previousDirectory: '/' });
   await first.add('create ../b hunter2', { directory: '/secrets/a', previousDirectory: '/' });
   await first.add('cd -; set . hunter2', { directory: '/', previousDirectory: '/dbpassword' });
   await second.open(createMultiProcessLogFolder(folder), 'sample');
-  expect(second.lines).toEqual(['ls /', 'set /a "两\n行"', 'pwd']);
+  expect(second.lines).toEqual(['ls /', 'set /a "两\n行"', 'pwd', 'get /redis/auth']);
 });
 
 test('a job is offered as a command only if an equivalent command exists', () => {
