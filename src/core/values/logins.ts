@@ -14,7 +14,7 @@ const KEY_MATERIAL_NAME =
 /** Matches `digest`, `superDigest`, `authInfo` or ClickHouse's `identity`. These may also hold a checksum or a name. */
 const LOGIN_NAME = /(?:^| )(?:digest|auth ?info|auth data|identity)$/;
 /** Matches `redis.auth` and a mailbox's `authCode`, but not the `client-auth` of TLS, or a switch such as `requireAuth`. */
-const AUTH_NAME = /(?:^| )(?<!(?:client|require|enable|disable|skip|use|no) )auth$|(?:^| )auth code$/;
+const AUTH_NAME = /(?:^| )(?<!(?:client|require|enable|disable|skip|use|no) )auth$|(?:^| )auth (?:code|value)$/;
 /** A generated value is a secret under these names, such as `routing_key`, `cookie.hash` or `oss.sk`. */
 const TOKEN_NAME = /(?:^| )(?:keys?\d*|auth|cookie|licen[cs]e|sign|signature|[as]k|crypto?|encrypt)(?: |$)/;
 const DESCRIPTION_NAME = / (?:class|name|path|file|location|ur[il]|client id)$/;

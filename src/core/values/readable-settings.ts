@@ -45,7 +45,7 @@ const REFERENCES = [
   /^\$\$?\{[A-Za-z_][\w.-]*(?::-?|:?\?[\w ]*)?\}$/,
   /^\$\$?(?:[A-Z]+_)+(?:PASSWORD|PASS|PWD?|SECRET|TOKEN|KEY|INFO|SOURCE)$/,
   /^\{\{-? *\.Values\.[\w.]+(?: *\| *\w+)* *-?\}\}$/,
-  /^\{\{ [A-Za-z_][\w.]* \}\}$|^\$\([A-Z][A-Z\d_]*\)$/,
+  /^\{\{(?: [A-Za-z_][\w.]* | ?\.[A-Za-z_][\w.]* ?)\}\}$|^\$\([A-Z][A-Z\d_]*\)$/,
   /^(?:\/run\/secrets\/|classpath:)[\w./-]+$/,
 ];
 

@@ -10,7 +10,7 @@ const NO_VALUE = /(?:[&!]\S* *){0,2}(?:#|$)/my;
 const REST_OF_LINE = /.*/y;
 /** Matches the name of a setting that is commonly beside a password, and is never its old value. */
 const NEIGHBOUR_NAME =
-  /(?:host|port|ur[il]|address|user(?:name)?|type|driver|class-?name|database|protocol|algorithm|enabled?|timeout|pool|size|location|path|mode)$/i;
+  /(?:host|port|ur[il]|address|user(?:name)?|type|driver|class-?name|database|protocol|algorithm|enabled?|timeout|pool|size|location|path|mode|active|idle|wait|allow|deny)$/i;
 const COMMENT_SIGN = /#+ ?/;
 
 interface YamlLine {

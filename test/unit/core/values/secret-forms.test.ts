@@ -131,6 +131,7 @@ describe('a secret is hidden on every surface, in every syntax and layout', () =
     ['filter', `AddRequestHeader=X-Api-Key, ${MARK}`],
     ['filter', `SetRequestHeader=Authorization, ${MARK}`],
     ['mail.authCode', MARK, LISTS],
+    ['client.authValue', MARK, LISTS],
     ['encrypt.key.value1', MARK, LISTS],
     ['tls.privkey', MARK],
     ['sms.secretid', MARK],
@@ -254,6 +255,7 @@ describe('an ordinary setting keeps its value', () => {
     ['config/users/data', '{"pool": 5}'],
     ['services/auth', '{"host": "sso", "port": 8443}'],
     ['counter/value', '17'],
+    ['app.yml', 'headers:\n  Authorization: Bearer {{.login.token}}\n'],
     ['app.yml', 'user: ann\npassword: "{{ db_password }}"\n'],
     ['redis.conf', '# Clients issue AUTH <PASSWORD> before any command.\n#\nport 6379\n'],
     ['db/password', 'REDACTED'],
@@ -295,6 +297,7 @@ test.each([
   'url: https://hooks.slack.com/services/«T01/B02/c3»\ndocs: https://git.test/hooks/setup',
   'a: Bearer token\nb: Basic authentication\nc: Bearer «a1b2c3»',
   'password: «a»\n# old: «b»\n# username: c\n# other: d',
+  'password: «a»\n# max-active: 20',
   'kind: Secret\ndata:\n  db: «a»\n---\nkind: ConfigMap\ndata:\n  db: b',
   'a: redis-cli -a «b» ping\nc: curl -u ann:«d» http://e\nf: mysql -p shop',
 ])('a mask covers exactly the secret in %j', (marked) => {
