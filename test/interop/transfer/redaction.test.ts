@@ -87,6 +87,14 @@ describeWithPrerequisites(['java', 'maven', 'zookeeper', 'kazoo'], 'export --red
     expect(await readValues()).toMatchObject({ 'app/db': 'password=REDACTED', 'app/digest': 'REDACTED' });
   }, 120_000);
 
+  test('the access report notes world-readable credentials of Kafka and Solr', async () => {
+    await create({ config: '', 'config/users': '', 'config/users/ann': '{"config":{}}', 'security.json': '{}' });
+
+    const { out } = await run(['acl', ...at()]);
+    expect(out).toContain(`${world.root}/config/users/ann`);
+    expect(out).toContain(`${world.root}/security.json`);
+  }, 120_000);
+
   test('the undo of a copy may put placeholders back', async () => {
     await create({ real: 'password=hunter2', shared: 'password=REDACTED' });
     const copied = await run(['copy', ...at('/real'), ...at('/shared'), '--policy', 'overwrite', '--yes']);
