@@ -3,7 +3,8 @@
 import { looksGenerated, toWords } from './secret-names.ts';
 
 /** Every name of such a setting has one of these. */
-export const LOGIN_NAME_HINT = /digest|auth|key|identity|salt|pepper|crypt|cookie|licen[cs]e|sign|user[s_]|payload|info|(?:\b|_)[as]k\b/i;
+export const LOGIN_NAME_HINT =
+  /digest|auth|key|identity|salt|pepper|crypt|cookie|licen[cs]e|sign|user[s_]|payload|info|(?:\b|_)[as]k\b/i;
 
 /** Matches Storm's `auth.payload`, Confluent's `basic.auth.user.info`, and the like. Any value of theirs is a secret. */
 const CREDENTIAL_NAME =
@@ -41,7 +42,15 @@ const COOKIE = /^[\w.-]{1,200}=\S/;
 export const USER_AT_HOST = /[\w.-]{1,200}@[\w.%-]{0,200}\\?:/;
 const LEADING_USER_AT_HOST = new RegExp(`^${USER_AT_HOST.source}(?=\\S)`);
 
-const ANY_LOGIN_NAME = [CREDENTIAL_NAME, KEY_MATERIAL_NAME, LOGIN_NAME, AUTH_NAME, TOKEN_NAME, USERS_NAME, /authorization$/];
+const ANY_LOGIN_NAME = [
+  CREDENTIAL_NAME,
+  KEY_MATERIAL_NAME,
+  LOGIN_NAME,
+  AUTH_NAME,
+  TOKEN_NAME,
+  USERS_NAME,
+  /authorization$/,
+];
 
 /** Whether some value would be a credential under a name. */
 export function mayNameLogin(name: string): boolean {

@@ -32,7 +32,9 @@ export function useValueDiff(path: () => string, input: () => DiffInput, isSecre
   const dumpsSecret = computed(
     () =>
       difference.value.mode === 'hex' &&
-      difference.value.sides.some(({ data }) => data && findMaskedSpans(new TextDecoder().decode(data), path()).length > 0),
+      difference.value.sides.some(
+        ({ data }) => data && findMaskedSpans(new TextDecoder().decode(data), path()).length > 0,
+      ),
   );
   const isWholeValue = computed(() => isSecret() || dumpsSecret.value);
   const secrets = useSecretMasking(

@@ -26,7 +26,8 @@ const isPrivate = (line: string): boolean =>
   maskCommandPasswords(line) !== line ||
   findSecretSpans(line).length > 0 ||
   /--field[\s=]+\S*(?:digest|auth|key.?data)/i.test(line) ||
-  (WRITE_COMMAND.test(line) && (line.includes('--format') || line.split(/[\s'"]+/).some((word) => isSecretValue(word)))) ||
+  (WRITE_COMMAND.test(line) &&
+    (line.includes('--format') || line.split(/[\s'"]+/).some((word) => isSecretValue(word)))) ||
   line
     .split(/[\s=:]+/)
     .slice(1)
@@ -39,7 +40,9 @@ interface WorkingDirectories {
 
 /** A relative path hides the znode's name from `isPrivate`, and so does `cd -` earlier in the same line. */
 const runsInSecretZnode = (line: string, { directory, previousDirectory }: WorkingDirectories): boolean =>
-  isSecretName(directory) || (WRITE_COMMAND.test(line) && isSecretValue(directory)) || (/\bcd\s[\s'"\\]*-/.test(line) && isSecretName(previousDirectory));
+  isSecretName(directory) ||
+  (WRITE_COMMAND.test(line) && isSecretValue(directory)) ||
+  (/\bcd\s[\s'"\\]*-/.test(line) && isSecretName(previousDirectory));
 
 /** Parses one log record of the form `{"version":1,"line":"ls /"}`. Returns an empty array if the record is invalid. */
 function parseLogRecord(stored: string): string[] {
