@@ -66,7 +66,8 @@ function readFlowContext(before: string, after: string): KeyContext {
     else if (']}'.includes(token) && open.length > 1) open.pop();
   }
 
-  const [map, outer] = [open.at(-1), open.at(-2)];
+  const map = open.at(-1);
+  const outer = open.at(-2);
   const siblings = map?.fields ?? [];
   let depth = 0;
   for (const { 0: token, 1: name } of after.matchAll(FLOW_TOKEN)) {

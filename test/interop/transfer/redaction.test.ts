@@ -66,7 +66,8 @@ describeWithPrerequisites(['java', 'maven', 'zookeeper', 'kazoo'], 'export --red
 
   test('a copy of the imported tree replaces the real secrets only with --accept-placeholders', async () => {
     const file = join(world.home, 'placeholders.jsonl');
-    const [original, imported] = [`${world.root}/app`, `${world.root}/imported`];
+    const original = `${world.root}/app`;
+    const imported = `${world.root}/imported`;
     await create({ app: '', 'app/db': 'password=hunter2', 'app/digest': 'app:hunter2' });
     await run(['export', ...at('/app'), '--redact', '-o', file]);
     await run(['import', file, ...at('/imported')]);

@@ -64,7 +64,8 @@ async function exportRedacted(znodes: Znodes): Promise<Znodes> {
 
 async function patch(before: Znodes, after: Znodes): Promise<Znodes> {
   const compareValues = createPatchComparer({ patch: true, ignoredFields: [], isSecretPath: () => false });
-  const [a, b] = [createTree(before), createTree(after)];
+  const a = createTree(before);
+  const b = createTree(after);
   const { items } = await runTransferJob({ kind: 'compare', a, b, compareValues });
   return items.map(({ path, settings, lines }) => [path, JSON.stringify({ settings, lines })]);
 }
