@@ -90,6 +90,7 @@ describeWithPrerequisites(['java', 'maven', 'zookeeper', 'kazoo'], 'export --red
 
   test('the access report notes world-readable credentials of Kafka and Solr', async () => {
     await create({ config: '', 'config/users': '', 'config/users/ann': '{"config":{}}', 'security.json': '{}' });
+    await create({ db: 'password=hunter2' }, PRIVATE);
 
     const { out } = await run(['acl', ...at()]);
     expect(out).toContain(`${world.root}/config/users/ann`);
