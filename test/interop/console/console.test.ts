@@ -170,7 +170,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
   test('a denied write under a read-only parent gives the reason, and leaves no partial copy or History entry', async () => {
     const { ok, type } = await open();
     await ok('create -p /guarded/z; setAcl /guarded world:anyone:r,username_password:foo:foo:cdrwa');
-    expect((await type('cp /guarded /half true true', 'y')).error).toContain('Nothing was written');
+    expect(await type('cp /guarded /half true true', 'n')).toMatchObject({
+      notes: expect.stringContaining('/half/z (NoAuth'),
+      error: expect.stringContaining('Nothing was written'),
+    });
+    expect((await type('cp --yes --accept-acl /guarded /half true true')).error).toContain('--keep-going');
     expect((await type('stat /half')).error).toContain('does not exist');
     for (const command of ['create /guarded/y', 'delete /guarded/z'])
       expect((await type(command)).notes).toContain('ACL of its parent');

@@ -232,10 +232,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
 
     test('an import stops when it cannot write its checkpoint, and can be resumed', async () => {
       await writeExportFile();
-      const full = await runCliCommand({ home, fileKbMax: 1 }, 'import', file, connect, '/full');
+      // With a rate limit, the job is not one transaction.
+      const command = ['import', file, connect, '/full', '--rate', '100000'];
+      const full = await runCliCommand({ home, fileKbMax: 1 }, ...command);
       expect(full).toMatchObject({ code: 3, err: expect.stringMatching(/EFBIG/) });
 
-      await runCliExpectingSuccess({ home }, 'import', file, connect, '/full', '--resume');
+      await runCliExpectingSuccess({ home }, ...command, '--resume');
       expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/full'))).toStrictEqual([]);
     });
   });

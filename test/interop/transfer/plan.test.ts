@@ -269,16 +269,17 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
   });
 
   test.each([
-    ['moved', 'other/db', PRIVATE],
-    ['unreadable and moved', 'other/db', `${toDigestId('app:one')}:cdrwa`],
+    ['moved', 'other/database', PRIVATE],
+    ['unreadable and moved', 'other/database', `${toDigestId('app:one')}:cdrwa`],
   ])(
-    'a private znode that is %s with a new value causes a warning before the first write',
+    'a private znode that is %s with a new name and value causes a warning before the first write',
     async (_title, path, acl) => {
       await create({ team: '', other: '' });
       await create({ 'team/db': 'hunter2' }, acl);
       const files = { a: 'old', 'team/zknode.data': '', 'other/unrelated': 'public', [path]: 'rotated' };
       const { err, errBeforeWrites } = await run([...importFiles(files), ...MIRROR, '--keep-going']);
-      for (const text of [errBeforeWrites, err]) expect(text.match(/a private znode that the source lacks/g)).toHaveLength(1);
+      for (const text of [errBeforeWrites, err])
+        expect(text.match(/a private znode that the source lacks/g)).toHaveLength(1);
       expect(await readValues()).toMatchObject({ [path]: 'rotated' });
     },
   );

@@ -48,6 +48,8 @@ import { writeSubtree, type WriteMode, type WriteSubtreeOptions } from './write-
 
 /** Planning a file of this size for an empty target takes no noticeable time. */
 const SMALL_FILE_ZNODES = 10_000;
+/** A terminal asks about these before the first write, even if a script would need no option. */
+const ASKED_DESPITE_EXEMPTION: readonly HazardKind[] = ['writeFails', 'deletesMost'];
 const NONE_MISSING: UncopiedNodeSummary = { nodes: 0, first: null };
 
 type PlanPass = Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy' | 'recorder' | 'readSourceParentLimit'>;
@@ -117,6 +119,7 @@ export async function copySubtree(
   if (mayRevertLaterChanges(run, copy)) await assertNoPossibleRevert(run, copy);
 
   const plan = isCopyFinished(copy) || run.options.dryRun ? null : await checkPlan(run, copy);
+  run.hazards.accept(listExemptHazards(run, spec, copy.opened));
   await prepareCounters(copy, plan);
 
   if (spec.parents === true) await createMissingParents(run, spec.to);
@@ -150,31 +153,28 @@ async function openSource(run: TransferJobRun, spec: CopySpec, checkpoint: JobCh
 
   const decideStrayFiles = await excludeStrayFiles(run, opened, [from, to], spec.review !== undefined);
   await validateSource(run, opened, { ...spec, only });
-  run.hazards.accept(listExemptHazards(run, spec, opened));
+  const exempt = listExemptHazards(run, spec, opened);
+  run.hazards.accept(run.hazards.asks ? exempt.filter((kind) => !ASKED_DESPITE_EXEMPTION.includes(kind)) : exempt);
   if (!isResumed) await warnAboutKeys(run, opened, only, to.path, { ...spec, trimLists });
   return { opened, only, scope, exclusions, trimLists, decideStrayFiles };
 }
 
-/** Returns the hazards that need no consent. A restore and a resumed job do what they can. */
+/**
+ * Returns the hazards that need no option. A restore and a resumed job do what they can. A job that reverts earlier
+ * writes deletes only what those created, and restores the values that the target had, and its ACLs unless it ignores
+ * them.
+ */
 function listExemptHazards(run: TransferJobRun, spec: CopySpec, { file }: OpenedSubtree): HazardKind[] {
   const { from, undoesSession } = spec;
-  if (undoesSession === true || file?.metadata.changes !== undefined) return listRevertHazards(run);
+  if (undoesSession === true || file?.metadata.changes !== undefined) {
+    const ofAcls: HazardKind[] = run.options.acl ? ['widensAccess', 'opensParent'] : [];
+    return ['writeFails', 'deletesMost', 'replacesSecret', ...ofAcls];
+  }
 
   const isPastState = from.kind === 'live' && from.source.asOfMs !== undefined;
   const restoresDeletion = file?.metadata.deletion !== undefined;
   return isPastState || restoresDeletion || run.resumed ? ['writeFails'] : [];
 }
-
-/**
- * A job that reverts earlier writes restores the values that the target had, and also its ACLs unless it ignores them.
- * It deletes only what those writes created, which a terminal still asks about.
- */
-const listRevertHazards = ({ options, hazards }: TransferJobRun): HazardKind[] => [
-  'replacesSecret',
-  'writeFails',
-  ...(options.acl ? (['widensAccess', 'opensParent'] as const) : []),
-  ...(hazards.asks ? [] : (['deletesMost'] as const)),
-];
 
 /** Sets up the guards and the counters, which the plan and the writes share. */
 async function prepareCopy(

@@ -32,6 +32,8 @@ export class DeniedWritePredictor {
   readonly #session: SessionIdentities;
   /** The ACLs that the parent of a missing or existing znode has during the job. */
   readonly #parentAcls = new WeakMap<ZnodeRecordOrSkippedEntry, readonly KnownAcl[]>();
+  /** The new znodes whose substitute ACL forbids children. Any other ACL gets a temporary entry for them. */
+  readonly #closedParents = new Set<string | null>();
   #skipsAclChecks = false;
   #hasProbed = false;
 
@@ -109,7 +111,10 @@ export class DeniedWritePredictor {
       reviewCreate: (path, planned, want, acl, source) => {
         const report = strategy.reviewCreate?.(path, planned, want, acl, source) ?? planned;
         if (report.action !== 'create') return report;
-        if (this.#isDeniedByParent(source, 'create')) return this.#deny(report, 'create');
+        if (this.#closedParents.has(getRelativeParent(path)) || this.#isDeniedByParent(source, 'create'))
+          return this.#deny(report, 'create');
+
+        if (report.reason === 'aclMasked' && this.#denies(acl, 'create')) this.#closedParents.add(path);
         const isUnknown = this.#options.isPreview && this.#parentAcls.get(source)?.[0] === null;
         return addReportWarnings(report, isUnknown ? ['permissionUnknown'] : []);
       },
