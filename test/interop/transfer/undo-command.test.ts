@@ -179,7 +179,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
   test('names the cause of a denied write once, and prints no undo command if nothing was written', async () => {
     await create({ ro: '', 'ro/a': 'old' });
     await world.superuser.setACL(`${world.root}/ro`, parseAclList('world:anyone:r'), -1);
-    const { code, out } = await run([...importFiles({ x: 'new' }, '/ro'), ...archive()]);
+    const { code, out } = await run([...importFiles({ x: 'new' }, '/ro'), ...archive(), '--keep-going']);
     expect([code, out]).toEqual([1, expect.stringContaining('/ro/x  NoAuth: permission denied by the ACL\n')]);
     expect(out).not.toContain('undo');
   });
@@ -278,10 +278,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect((await runAtTerminal(['set', ...at('/a'), 'newer'], 'n', ANONYMOUS)).out).toContain('run:');
   });
 
-  test('advises --inherit-acl for a copy, but not for an undo, which restores the former ACL', async () => {
+  test('warns about wider access for a copy, but not for an undo, which restores the former ACL', async () => {
     await create({ private: '' }, PRIVATE);
     await create({ a: 'open' });
-    expect((await run(['copy', ...at('/a'), ...at('/private/a'), '--accept-acl'])).err).toContain('--inherit-acl');
+    expect((await run(['copy', ...at('/a'), ...at('/private/a'), '--accept-acl'])).err).toContain('no such access');
     const { undo } = await run(['delete', ...at('/private/a')]);
     expect(await run(undo)).toMatchObject({ code: 0, err: '' });
   });

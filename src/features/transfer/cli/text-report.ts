@@ -262,7 +262,7 @@ function formatFilterPreview({ filterPreview }: JobResult): string[] {
 }
 
 function formatAtomicity({ state, atomicity, progress: { counts } }: JobResult): string[] {
-  if (state !== 'done' || atomicity === undefined || counts.create + counts.change + counts.remove === 0) return [];
+  if (state !== 'done' || atomicity === undefined || counts.create + counts.change + counts.remove < 2) return [];
   if (atomicity === 'atomic') return ['  written in one transaction'];
   return [`  written in steps, because ${STEPWISE_REASONS[atomicity]}`];
 }
