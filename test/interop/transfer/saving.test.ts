@@ -139,7 +139,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a command that saves what it d
         name === 'overwrite' ? [...importFiles(numbered(100, 'new'), '/a'), ...OVERWRITE] : COMMANDS[name]();
 
       expect(await runOnSmallDisk(command, 3_072)).toMatchObject({
-        code: 3,
+        // The import is one transaction, so it has written nothing.
+        code: name === 'overwrite' ? 2 : 3,
         err: expect.stringContaining('--no-archive'),
       });
 

@@ -226,7 +226,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
       ['rate limit', () => [...importFiles({ a: 'new', b: 'new' }), ...OVERWRITE, '--rate', '100']],
       ['cannot set an ACL', () => ['copy', ...at('/private'), ...at('/a'), ...OVERWRITE]],
     ])('is written in steps where a review would be, and says so: %s', async (reason, getCommand) => {
-      await create({ a: 'old' });
+      await create({ a: 'old', 'a/kept': '' });
       await create({ private: 'new', 'private/b': 'new' }, PRIVATE);
       const { code, out } = await run(getCommand());
       expect([code, out]).toEqual([0, expect.stringMatching(new RegExp(`written in steps, because .*${reason}`))]);
