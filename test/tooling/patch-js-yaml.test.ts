@@ -1,8 +1,12 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { patchJsYaml } from '#scripts/lib/patch-js-yaml.mjs';
+
+const { patchJsYaml } = createRequire(import.meta.url)('../../scripts/lib/patch-js-yaml.mjs') as {
+  patchJsYaml: (root: string) => void;
+};
 
 const FILE = 'node_modules/js-yaml/dist/js-yaml.mjs';
 const INSTALLED = join(import.meta.dirname, '../..', FILE);
