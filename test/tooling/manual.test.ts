@@ -96,7 +96,8 @@ test('every code block has a language, every example command has an expectation,
 });
 
 test('every example command parses exactly as it is written', () => {
-  const calls = COMMANDS.flatMap(({ line }) => extractZooscopeCalls(line));
+  // The guide to deployments has its ACL in a variable of the CI job.
+  const calls = COMMANDS.flatMap(({ line }) => extractZooscopeCalls(line.replace('$SHOP_ACL', 'auth::cdrw')));
   expect(calls.length).toBeGreaterThan(50);
   for (const args of calls) expect.soft(getParserOutput(args).err, args.join(' ')).toBe('');
 });

@@ -30,6 +30,7 @@ export const hazardMessages = defineMessages('hazard', {
   needsAuth: 'Writing {n} {n|znode|znodes} needs credentials: {paths}.',
   permissionUnknown: 'The permission to create {n} {n|znode|znodes} could not be checked: {paths}.',
   changesMarked: 'A setting that is marked as expected to differ may change in {n} {n|znode|znodes}: {paths}.',
+  writesIgnoredField: 'An ignored setting cannot be left as the target has it in {n} {n|znode|znodes}: {paths}.',
   erasesData:
     'The data of {n} {n|znode is erased, because its folder has|znodes is erased, because their folders have} no zknode.data: {paths}.',
   unmatchedExclusion: '{n} {n|exclusion matches|exclusions match} no znode: {paths}.',
@@ -113,6 +114,7 @@ export const hazardLabels = defineMessages('hazardLabel', {
   needsAuth: 'needs credentials',
   permissionUnknown: 'permission not checked',
   changesMarked: 'affects a marked setting',
+  writesIgnoredField: 'affects an ignored setting',
   erasesData: 'erases the data',
   unmatchedExclusion: 'matches no znode',
   leftoverItem: 'no longer in the list',
@@ -161,7 +163,7 @@ export const hazardLabels = defineMessages('hazardLabel', {
 export const hazardAdvice = defineMessages('hazardAdvice', {
   widensAccess: "Use --inherit-acl to keep the target's ACLs, or --accept-acl to write those of the source.",
   opensParent: "Use --inherit-acl to give new znodes their parent's ACL, or --accept-acl to open them.",
-  publishesValue: 'Omit --inherit-acl to copy their ACLs, or add --accept-acl to publish them.',
+  publishesValue: 'Omit --inherit-acl and --acl to copy their ACLs, or add --accept-acl to publish them.',
   substituteAcl: 'Add credentials with ADMIN permission, or use --accept-acl to accept the substitute.',
   widerThanParent: "Use --inherit-acl to give new znodes their parent's ACL.",
   strayFile: 'Use --skip-ignored to skip them, or --no-skip-ignored to upload them.',
@@ -179,6 +181,8 @@ export const hazardAdvice = defineMessages('hazardAdvice', {
   applicationData: 'Run "zooscope lens" to inspect the application.',
   keptByNumber: 'To delete more, narrow --where and omit --keep-newest.',
   replacesSecret: 'Exclude those znodes or restore their secrets in the source, or use --accept-placeholders.',
+  writesIgnoredField:
+    'Give the target its own value first, narrow --ignore-field to the znodes that it is meant for, or use --accept-ignored-fields.',
   backupGaps: 'Copy a subtree that the backup has completely, or use --keep-going to keep the znodes that it may lack.',
   incompleteBackup: 'To restore it anyway, use --accept-incomplete.',
   sourceChanged: 'Copy it when it is quiet, import an export of it, or accept such a copy with --no-consistent.',

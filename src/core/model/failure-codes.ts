@@ -128,6 +128,7 @@ type RequestCode =
   | 'Exists'
   | 'MoveIncomplete'
   | 'NothingWritten'
+  | 'PlanMismatch'
   | 'CountersNotKept'
   | 'TooManyCounterSteps'
   | 'ReadOnlyConnection'
@@ -143,6 +144,7 @@ type LocalServerCode = 'PortTaken' | 'LocalServerFailed';
 
 type FileCode =
   | 'BadExport'
+  | 'BadPlan'
   | 'BadFileName'
   | 'FileFailed'
   | 'FileExists'

@@ -1,4 +1,4 @@
-/** Formats the differing settings or lines of a znode for `diff --patch`, in the command and in the console. */
+/** Formats the differing settings or lines of a znode for `--patch`, in the commands and in the console. */
 
 import { escapeValueForDisplay } from './display-escape.ts';
 import type { ListedSetting, ValueDetails } from './value-details.ts';
@@ -9,6 +9,14 @@ export interface PatchLabels {
   readonly binary: string;
   readonly document: (number: number) => string;
 }
+
+/** The labels of the commands and of a saved plan. The console translates its own. */
+export const PATCH_LABELS: PatchLabels = {
+  secret: 'a masked secret differs',
+  formatting: 'the formatting, comments, key order or encoding differ',
+  binary: 'binary data',
+  document: (number) => `document ${number}`,
+};
 
 const SIGNS = { a: '-', b: '+', note: '~' } as const;
 const FINAL_LINE_BREAK = /\r?\n$/;

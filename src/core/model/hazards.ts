@@ -17,6 +17,7 @@ export const HAZARD_OPTIONS = {
   '--no-check-syntax': ['import'],
   '--accept-plain-text': ['import'],
   '--accept-placeholders': ['import', 'copy', 'move'],
+  '--accept-ignored-fields': ['import', 'copy'],
   '--no-consistent': ['copy'],
 } as const satisfies Record<string, readonly HazardJob[]>;
 
@@ -83,6 +84,7 @@ const RULES = {
   replacesPrivate: { effect: 'informs', needsSelection: true, ignoresQuiet: true },
   erasesData: { effect: 'informs', needsSelection: true },
   changesMarked: { effect: 'informs', needsSelection: true },
+  writesIgnoredField: { effect: 'stops', option: '--accept-ignored-fields', needsSelection: true },
   unmatchedExclusion: INFORMS,
   keptAsTyped: INFORMS,
   leftoverItem: INFORMS,

@@ -30,6 +30,7 @@ const RULES = {
   changed: { expected: 'inFilter' },
   aclChanged: {},
   notListed: {},
+  notInPlan: { isByRule: true, expected: 'always', label: 'not in the plan' },
 
   // A guard prevents the write, or the server would refuse it.
   aclNotStated: { isByRule: true, blocksPlan: true, label: 'without a safe ACL' },

@@ -116,6 +116,10 @@ export interface ReviewSelection {
   readonly atomic: boolean;
 }
 
+/** `write/extensions.ts` adds the members, because their types depend on this file. */
+// eslint-disable-next-line @typescript-eslint/no-empty-object-type -- Declaration merging fills it.
+export interface WriteExtensionFields {}
+
 /** Describes what a job should do. */
 export type JobSpec =
   | {
@@ -136,31 +140,32 @@ export type JobSpec =
    * Writes a source subtree to a target subtree. This job kind is used to import, to copy, to restore part of a tree,
    * and to apply selected differences.
    */
-  | (WriteOptions & {
-      readonly kind: 'write';
-      readonly from: SubtreeRef;
-      readonly to: LiveSubtreeRef;
-      /** The znodes to write. Null means all. */
-      readonly only: readonly SelectedTransferZnode[] | null;
-      /** Whether `from` is the state before the writes of one session, and `only` the znodes that it wrote. */
-      readonly undoesSession?: boolean | undefined;
-      /** Needed if `only` selects parts of znodes. Such a job must be reviewed, which ties it to the target's versions. */
-      readonly copySettings?: SettingsCopier | undefined;
-      /** Further checks of each new value, which need something that the engine lacks, such as the user's files. */
-      readonly valueGuards?: readonly ValueGuard[] | undefined;
-      /** Copies only parts of these znodes, without limiting the job to them as `only` does. */
-      readonly parts?: readonly SelectedTransferZnode[] | undefined;
-      /** Describes the values of a review, and finds the marked settings in them. */
-      readonly compareValues?: ValueComparer | undefined;
-      /** Whether a review reports the versions of each znode, and not only of those with settings. */
-      readonly listsVersions?: true | undefined;
-      /** Copies only these subtrees, each to its own target. It replaces `only`. */
-      readonly mappings?: readonly SubtreeMapping[] | undefined;
-      /** `list` prepares a review in a dry run. A selection limits the job to the reviewed writes. */
-      readonly review?: 'list' | ReviewSelection | undefined;
-      /** Receives the previous state of each written znode, instead of `TransferJobDeps.before`. */
-      readonly archive?: ExportOutput | undefined;
-    })
+  | (WriteOptions &
+      WriteExtensionFields & {
+        readonly kind: 'write';
+        readonly from: SubtreeRef;
+        readonly to: LiveSubtreeRef;
+        /** The znodes to write. Null means all. */
+        readonly only: readonly SelectedTransferZnode[] | null;
+        /** Whether `from` is the state before the writes of one session, and `only` the znodes that it wrote. */
+        readonly undoesSession?: boolean | undefined;
+        /** Needed if `only` selects parts of znodes. Such a job must be reviewed, which ties it to the target's versions. */
+        readonly copySettings?: SettingsCopier | undefined;
+        /** Further checks of each new value, which need something that the engine lacks, such as the user's files. */
+        readonly valueGuards?: readonly ValueGuard[] | undefined;
+        /** Copies only parts of these znodes, without limiting the job to them as `only` does. */
+        readonly parts?: readonly SelectedTransferZnode[] | undefined;
+        /** Describes the values of a review, and finds the marked settings in them. */
+        readonly compareValues?: ValueComparer | undefined;
+        /** Whether a review reports the versions of each znode, and not only of those with settings. */
+        readonly listsVersions?: true | undefined;
+        /** Copies only these subtrees, each to its own target. It replaces `only`. */
+        readonly mappings?: readonly SubtreeMapping[] | undefined;
+        /** `list` prepares a review in a dry run. A selection limits the job to the reviewed writes. */
+        readonly review?: 'list' | ReviewSelection | undefined;
+        /** Receives the previous state of each written znode, instead of `TransferJobDeps.before`. */
+        readonly archive?: ExportOutput | undefined;
+      })
   /** Copies the subtree, verifies the copy, and then deletes the source znodes that have not changed since. */
   | (CopyOptions & {
       readonly kind: 'move';
@@ -219,6 +224,10 @@ export interface JobOptions extends ExclusionOptions {
   readonly acl: boolean;
   /** Whether new znodes get `world:anyone:cdrwa` instead of their parent's ACL. It applies only if `acl` is false. */
   readonly openAcl?: boolean;
+  /** The ACL that the user has stated for new znodes. It applies only if `acl` is false. */
+  readonly newAcl?: readonly Acl[] | undefined;
+  /** Set if a command saves a plan, which another login may apply, or if it applies one. */
+  readonly savedPlan?: 'saving' | 'applying' | undefined;
   /** The hazards that the user has accepted. The default suits the window, which shows most kinds in advance. */
   readonly accepts?: readonly HazardKind[] | undefined;
   /**

@@ -120,6 +120,8 @@ const NON_RESUMABLE_CODES = new Set([
   'InvalidParams',
   'NoNode',
   'NothingWritten',
+  'PlanMismatch',
+  'BadPlan',
   'NotConsistent',
   'FolderHasExtraFiles',
   'NotConfirmed',

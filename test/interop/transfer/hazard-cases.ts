@@ -42,6 +42,7 @@ type SeparatelyTestedKind =
   | 'incompleteBackup' // backup/incomplete.test.ts
   | 'bypassesFormat' // unencoded-values.test.ts
   | 'emptyInput' // cli/messages.test.ts
+  | 'writesIgnoredField' // saved-plans.test.ts
   | 'replacesSecret'; // redaction.test.ts
 export type ArrangedHazardKind = Exclude<RefusingHazardKind, SeparatelyTestedKind>;
 

@@ -59,6 +59,11 @@ const ON_APACHE: SkippedManualCommand = {
   by: 'test/interop/cli/troubleshooting-guides.test.ts',
 };
 
+const DEPLOYMENT: SkippedManualCommand = {
+  why: 'it needs a repository, and a secured ensemble with two logins',
+  by: 'test/interop/transfer/saved-plans.test.ts',
+};
+
 export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandExpectation | SkippedManualCommand>> = {
   'git clone': { why: 'the repository has no address yet', by: 'test/tooling/release-checklist.test.ts' },
   'cd zooscope': { why: 'it needs that clone' },
@@ -264,6 +269,11 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   },
   'grep -o \'"text":"user': {},
   'zooscope export zk1 /app -o app-consistent.jsonl': { says: /consistent at zxid 0x/ },
+  'zooscope import config zk': DEPLOYMENT,
+  'zooscope diff config zk': DEPLOYMENT,
+  'git add config': DEPLOYMENT,
+  'git commit': DEPLOYMENT,
+  'git revert': DEPLOYMENT,
   'git init zk-config': { says: /Initialized empty Git repository/ },
   "echo '* -text'": { check: 'git -C zk-config check-attr text app/config', says: /text: unset/ },
   'zooscope export zk1 /app --format dir': { says: /\d written/ },

@@ -24,7 +24,7 @@ import JobRateField from '../../jobs/view/JobRateField.vue';
 import JobWarnings from '../../jobs/view/JobWarnings.vue';
 import { saveLocalFileOrShowError } from '../../shared/view/base/local-files.ts';
 import ViewPage from '../../shared/view/components/patterns/ViewPage.vue';
-import { formatCompareCommand } from './compare-command.ts';
+import { formatCompareCommand, formatCopyCommand } from './compare-command.ts';
 import { resolveSidePath, type CompareJobSpec } from './compare-sides.ts';
 import CompareResult from './CompareResult.vue';
 import CompareSideField from './CompareSideField.vue';
@@ -63,15 +63,16 @@ const orderedSides = computed(
   () => sides.value && (isSwapped.value ? ([sides.value[1], sides.value[0]] as const) : sides.value),
 );
 const showsResult = computed(() => !isRunning.value || differences.loaded.value !== null);
-const command = computed(
-  () =>
-    spec.value &&
-    formatCompareCommand(spec.value, {
-      expected: differences.loaded.value === null ? [] : differences.expected.keys.value,
-      getName: (id) => connections.byId.get(id)?.name,
-      isWindows: navigator.platform.startsWith('Win'),
-    }),
-);
+const commandContext = computed(() => ({
+  expected: differences.loaded.value === null ? [] : differences.expected.keys.value,
+  getName: (id: string) => connections.byId.get(id)?.name,
+  isWindows: navigator.platform.startsWith('Win'),
+}));
+const command = computed(() => spec.value && formatCompareCommand(spec.value, commandContext.value));
+const writeCommand = computed(() => {
+  const target = differences.target.value;
+  return spec.value && target && formatCopyCommand(spec.value, target, commandContext.value);
+});
 const unproven = computed(() => countUncompared(job.value?.warnings));
 const uncompared = computed(() => {
   const { unreadable = 0, notExported = 0 } = job.value?.leftOut ?? {};
@@ -126,12 +127,19 @@ function listOptions() {
     return { id, label: t(`compare.options.${id}`), checked, run: () => edit({ [id]: !checked }) };
   });
   const copyCommand = () => void copyText(command.value ?? '', t('common.copied'));
+  const copyWriteCommand = () => void copyText(writeCommand.value ?? '', t('common.copied'));
   const hasRows = job.value !== undefined && !isRunning.value && differences.list.rows.value.length > 0;
 
   return joinMenuGroups([
     toggles,
     [
       { id: 'command', label: t('common.copyAsCommand'), disabled: !command.value, run: copyCommand },
+      {
+        id: 'writeCommand',
+        label: t('compare.copyWriteCommand'),
+        disabled: !writeCommand.value,
+        run: copyWriteCommand,
+      },
       { id: 'export', label: t('compare.export'), disabled: !hasRows, run: exportDifferences },
     ],
   ]);

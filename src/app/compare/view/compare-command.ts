@@ -13,8 +13,11 @@ export interface CommandContext {
   readonly isWindows: boolean;
 }
 
-function formatShellCommand(spec: CompareJobSpec, { expected, getName, isWindows }: CommandContext): string | null {
-  const { a, b, acl, ephemerals, counters, exclude = [] } = spec;
+function formatShellCommand(
+  { a, b, exclude = [] }: CompareJobSpec,
+  [verb, ...flags]: readonly string[],
+  { expected, getName, isWindows }: CommandContext,
+): string | null {
   if (a.kind !== 'live' || b.kind !== 'live') return null;
 
   const from = getName(a.connectionId);
@@ -23,11 +26,9 @@ function formatShellCommand(spec: CompareJobSpec, { expected, getName, isWindows
 
   const quote = (text: string, placeholder: string): string => quoteShellArgument(text, isWindows) ?? placeholder;
   return [
-    `zooscope diff ${quote(a.path, 'PATH')} ${quote(b.path, 'PATH')}`,
+    `zooscope ${verb} ${quote(a.path, 'PATH')} ${quote(b.path, 'PATH')}`,
     `--connection-from ${quote(from, 'NAME')} --connection-to ${quote(to, 'NAME')}`,
-    ...(acl ? [] : ['--no-acl']),
-    ...(ephemerals ? ['--ephemerals'] : []),
-    ...(counters ? ['--counters'] : []),
+    ...flags,
     ...exclude.map((pattern) => `--exclude ${quote(pattern, 'PATTERN')}`),
     ...expected.map((field) => `--ignore-field ${quote(formatIgnoredField(field), 'KEY')}`),
   ].join(' ');
@@ -35,11 +36,22 @@ function formatShellCommand(spec: CompareJobSpec, { expected, getName, isWindows
 
 /** Returns null if no command does the same. */
 export function formatCompareCommand(spec: CompareJobSpec, context: CommandContext): string | null {
-  const { a, b } = spec;
+  const { a, b, acl, ephemerals, counters } = spec;
+  const flags = [
+    ...(acl ? [] : ['--no-acl']),
+    ...(ephemerals ? ['--ephemerals'] : []),
+    ...(counters ? ['--counters'] : []),
+  ];
   if (a.kind === 'live' && b.kind === 'live' && a.connectionId !== b.connectionId)
-    return formatShellCommand(spec, context);
+    return formatShellCommand(spec, ['diff', ...flags], context);
 
   const command = jobToConsoleCommand(spec);
   const options = context.expected.map((field) => ` --ignore-field ${quoteCommandArgument(formatIgnoredField(field))}`);
   return command?.replace(/^diff/, () => `diff${options.join('')}`) ?? null;
+}
+
+/** Returns the command that overwrites one side with the other, except for the marked settings. */
+export function formatCopyCommand(spec: CompareJobSpec, target: 'a' | 'b', context: CommandContext): string | null {
+  const directed = target === 'b' ? spec : { ...spec, a: spec.b, b: spec.a };
+  return formatShellCommand(directed, ['copy', '--policy overwrite', ...(spec.acl ? [] : ['--inherit-acl'])], context);
 }

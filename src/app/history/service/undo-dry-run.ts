@@ -1,8 +1,11 @@
 /** Predicts the undo of every entry of an operation, as a job that writes nothing. A preview checks only the first. */
 
 import type { JobHandle, JobResult } from '#core/transfer/api.ts';
+import type { ValueDetails } from '#core/model/value-details.ts';
+import type { ValueComparer } from '#core/transfer/values/ports.ts';
+import type { ZnodeSiblings } from '#core/values/znode-secrets.ts';
 import { estimateEntryBytes } from './journal-entry.ts';
-import { UndoPredictor, type UndoPredictionInput, type UndoStep } from './predict-undo.ts';
+import { isUndoWrite, UndoPredictor, type UndoPredictionInput, type UndoStep } from './predict-undo.ts';
 import { findDeniedSteps } from './undo-denials.ts';
 import type { PlannedUndoEntry } from './undo-plan.ts';
 import { isUncounted, toInverseWrite } from './undo-rules.ts';
@@ -13,10 +16,18 @@ import type { PlannedUndo } from './undo-setup.ts';
 const BATCH_ENTRIES = { min: 100, max: 3_200 };
 const MAX_BATCH_BYTES = 8 * 1024 * 1024;
 
-export const createUndoDryRun = (request: UndoRunRequest, deps: UndoJobDeps): JobHandle =>
+/** An undo does not see the unchanged siblings of a znode, so any `value` may be that of a secret `name`. */
+const SECRET_SIBLINGS: ZnodeSiblings = { names: ['password'], has: () => false };
+
+interface UndoDryRunRequest extends UndoRunRequest {
+  /** Adds the changed settings to the results, for `--patch`. */
+  readonly compareValues?: ValueComparer | undefined;
+}
+
+export const createUndoDryRun = (request: UndoDryRunRequest, deps: UndoJobDeps): JobHandle =>
   new UndoDryRun(request, deps);
 
-class UndoDryRun extends UndoRun<UndoRunRequest> {
+class UndoDryRun extends UndoRun<UndoDryRunRequest> {
   #batchEntries = BATCH_ENTRIES.min;
 
   run(): Promise<JobResult> {
@@ -62,8 +73,21 @@ class UndoDryRun extends UndoRun<UndoRunRequest> {
       if (denied.has(step))
         outcome = { action: 'fail', reason: 'NoAuth', message: null, denied: toInverseWrite(entry) };
       if (outcome.action === 'remove') outcome = { ...outcome, dataLength: current?.stat.dataLength ?? 0 };
-      if (!isUncounted(entry, outcome)) this.reportEntry(entry, outcome);
+      if (!isUncounted(entry, outcome)) this.reportEntry(entry, { ...outcome, ...(await this.#describe(step)) });
     }
+  }
+
+  async #describe(step: UndoStep): Promise<ValueDetails> {
+    const { compareValues } = this.request;
+    const { entry, current } = step;
+    if (compareValues === undefined || entry.action === 'setAcl' || !isUndoWrite(step)) return {};
+
+    const { path } = entry;
+    const a = current && { ...current, changed: false };
+    const b = entry.action === 'create' ? null : { ...entry, changed: false };
+    return this.jobRun.control.slicer.run(
+      compareValues({ path, absolutePaths: [path], a, b, siblings: SECRET_SIBLINGS }),
+    );
   }
 
   async *#toBatches(entries: AsyncIterable<readonly PlannedUndoEntry[]>): AsyncGenerator<readonly PlannedUndoEntry[]> {

@@ -10,6 +10,7 @@ import { CONFIG_FORMATS } from '#core/model/config-formats.ts';
 import { defineCommand } from '../../shared/contract/define.ts';
 import { MappingsSchema } from './mappings.ts';
 import { transferOptionFields } from './options.ts';
+import { definePlanCommands, OpenPlanSchema } from './plans.ts';
 import { CounterSummarySchema } from './counters.ts';
 import { ConfigFileChoiceSchema } from './export-files.ts';
 import { LocalFileChangesSchema } from './local-files.ts';
@@ -127,6 +128,8 @@ export const WriteJobSpecSchema = v.object({
   /** The znodes of which a review has selected only some settings, or only the data or the ACL. */
   parts: v.optional(v.pipe(v.array(WrittenPathSchema), v.maxLength(100_000))),
   mappings: MappingsSchema,
+  /** The saved plan to which the review is limited. */
+  plan: v.optional(OpenPlanSchema),
 });
 export const MoveJobSpecSchema = v.object({
   kind: v.literal('move'),
@@ -359,6 +362,7 @@ export const transferCommands = {
     TransferJob,
   ),
   /** Lists the jobs. Running jobs come first, and newer jobs come before older ones. */
+  ...definePlanCommands(WriteJobSpecSchema),
   'jobs.list': defineCommand('read', v.object({}), v.array(TransferJob)),
   /**
    * Returns one page of a job's per-znode results, in tree order. `actions` filters them, and null matches all. If the

@@ -8,12 +8,16 @@ import type { NodeSourceRegistry } from '../../sources/service/source-registry.t
 import { readZnodeFromBothJobSides } from './node-difference.ts';
 import { readExportFileMetadata, suggestExportFileName } from './export-info.ts';
 import type { JobService } from './job-service.ts';
+import { parsePlanFile } from './plan-file.ts';
+import { formatReviewPlan, type CreateDryRunFn } from './review-plans.ts';
 
 const MAX_LISTED_FILES = 200;
 
 type JobCommandName =
   | 'jobs.read'
   | 'jobs.write'
+  | 'jobs.formatPlan'
+  | 'jobs.openPlan'
   | 'jobs.list'
   | 'jobs.items'
   | 'jobs.difference'
@@ -32,6 +36,7 @@ export function createJobHandlers(
 ): CommandHandlersFor<JobCommandName> {
   const { files, tools } = ports.transfer;
   return {
+    ...createPlanHandlers(service, sources, ports),
     'jobs.read': ({ work, dryRun, nodesPerSecondMax = null }) => {
       const reads = work.kind === 'export' || work.kind === 'compare';
       if (!reads && !dryRun)
@@ -54,7 +59,7 @@ export function createJobHandlers(
     'jobs.items': ({ jobId, actions, from, count, order }) => service.items(jobId, actions, from, count, order),
     'jobs.difference': async ({ jobId, path }, { signal }) =>
       readZnodeFromBothJobSides(
-        { connections, files, tools, opened: sources.files, clock: ports.clock },
+        { connections, files, tools, opened: sources.files, clock: ports.clock, plans: service.plans },
         await service.get(jobId),
         path,
         signal,
@@ -81,5 +86,29 @@ export function createJobHandlers(
     },
     'files.info': ({ file, configFormat }) => readExportFileMetadata(ports.transfer, file, configFormat),
     'files.choose': ({ mode, suggested }) => files.choose(mode, suggested),
+  };
+}
+
+function createPlanHandlers(
+  service: JobService,
+  sources: NodeSourceRegistry,
+  { clock }: PlatformAdapters,
+): CommandHandlersFor<'jobs.formatPlan' | 'jobs.openPlan'> {
+  return {
+    'jobs.formatPlan': async ({ work, rows }, { signal }) => {
+      const resolved = sources.resolveJobSides(work);
+      const createDryRun: CreateDryRunFn = (...listeners) => service.createPlanDryRun(resolved, ...listeners);
+      return { text: await formatReviewPlan(service.hooks, { work, rows }, createDryRun, signal) };
+    },
+    'jobs.openPlan': ({ name, text }) => {
+      const plan = parsePlanFile(text, name);
+      return {
+        plan: { planId: service.plans.add(plan, clock.wallMs()), name },
+        policy: plan.policy,
+        // A review lists the leftover items of a list only among the extra znodes.
+        removeExtra: plan.removeExtra || plan.znodes.some(({ action }) => action === 'delete'),
+        exclude: plan.exclude && [...plan.exclude],
+      };
+    },
   };
 }

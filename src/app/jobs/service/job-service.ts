@@ -26,7 +26,8 @@ import { toFailure } from '../../shared/service/failure.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import type { UserNotificationService } from '../../shared/service/shell/notices.ts';
 import type { Task, TaskGroup, TaskManager } from '../../shared/service/shell/tasks.ts';
-import type { JobFactory, JobResult, JobNodeResult, JobProgress } from '#core/transfer/api.ts';
+import type { CreateDryRunFn } from './review-plans.ts';
+import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobProgress } from '#core/transfer/api.ts';
 import {
   createJobStartInfo,
   bindJobConnections,
@@ -38,6 +39,7 @@ import { TransferJobItemList } from './job-items.ts';
 import { listJournalOperations, listUndoneJobIds, mayEndByUndo } from './job-journal.ts';
 import { createJobRecord, withJobResult, withJobProgress, withoutResume, type InitialJobFields } from './job-record.ts';
 import { JobStore, MAX_STORED_PROBLEM_ITEMS } from './job-store.ts';
+import { OpenPlans } from './open-plans.ts';
 import type { JobSessionDeps } from '../../connections/service/job-sessions.ts';
 import {
   createLocalDeletionCheck,
@@ -99,6 +101,7 @@ export type NonTransferJobFactory = (
 ) => Promise<JournaledJob>;
 
 export class JobService {
+  readonly plans = new OpenPlans();
   readonly #deps: JobServiceDeps;
   readonly #store: JobStore;
   readonly #entries = new Map<string, JobEntry>();
@@ -107,6 +110,10 @@ export class JobService {
   constructor(deps: JobServiceDeps) {
     this.#deps = deps;
     this.#store = new JobStore(deps.ports.transfer.jobs, deps.ports.logger);
+  }
+
+  get hooks(): JobServiceDeps['hooks'] {
+    return this.#deps.hooks;
   }
 
   /** Returns all jobs: running jobs first, then newest first. */
@@ -144,6 +151,25 @@ export class JobService {
       return job;
     });
     return entry.record;
+  }
+
+  /** Creates the dry run of a review that is saved as a plan. It is not listed. */
+  async createPlanDryRun(
+    work: TransferJobSpec,
+    ...[recorder, onItems]: Parameters<CreateDryRunFn>
+  ): Promise<JobHandle> {
+    const { clock, transfer } = this.#deps.ports;
+    const spec = await this.#toEngineSpec(work, false, createJobStartInfo(this.#deps, work, true, null));
+    const deps = { clock, tools: transfer.tools, log: null, before: null, onItems, onProgress: () => undefined };
+    const recorded = spec.kind === 'write' ? { ...spec, extensions: [recorder] } : spec;
+    return this.#deps.createJob(recorded, toJobOptions(work, true, null), deps);
+  }
+
+  async #toEngineSpec(work: TransferJobSpec, isResume: boolean, job: InitialJobFields, selection?: ReviewSelection) {
+    const { ports, connections } = this.#deps;
+    const spec = await toTransferEngineJobSpec(this.#engineDeps, work, isResume, job, selection);
+    const profileId = work.kind === 'write' ? connections.get(work.connectionId).profile.id : null;
+    return addCustomFormatGuard(spec, profileId, () => loadFormatsAndRunner(ports));
   }
 
   /** Starts a job that does not use the transfer engine. @throws UsageError TooManyJobs or FileFailed. */
@@ -194,6 +220,7 @@ export class JobService {
     return {
       ...this.#deps,
       files: ports.transfer.files,
+      plans: this.plans,
       connection: (id) => connections.get(id),
     };
   }
@@ -236,9 +263,7 @@ export class JobService {
     const { record } = entry;
     if (!record.dryRun) entry.checkWrites = createJobWriteCheck(this.#deps.connections, work);
     entry.checkWrites?.();
-    const spec = await toTransferEngineJobSpec(this.#engineDeps, work, isResume, record, selection);
-    const profileId = work.kind === 'write' ? connections.get(work.connectionId).profile.id : null;
-    const engine = addCustomFormatGuard(spec, profileId, () => loadFormatsAndRunner(ports));
+    const engine = await this.#toEngineSpec(work, isResume, record, selection);
     const operations = record.dryRun ? [] : listJournalOperations(connections, work, record.jobId);
     return writer.prepareJob(operations, (before) =>
       createJob(engine, toJobOptions(work, record.dryRun, record.nodesPerSecondMax), {

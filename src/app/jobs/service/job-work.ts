@@ -19,11 +19,14 @@ import type { JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec, TransferJobDeps }
 import { wrapOutputToIgnorePartialExport } from '#core/transfer/restart-export.ts';
 import type { OpenFileRegistry } from '../../sources/service/opened-files.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../connections/service/job-sessions.ts';
+import type { OpenPlans } from './open-plans.ts';
 import { createReviewComparer } from './review-comparer.ts';
+import { createPlanExtensions } from './review-plans.ts';
 
 export interface JobSpecConversionDeps extends JobSessionDeps {
   readonly files: ExportFileSystem;
   readonly hooks: AppLifecycleHooks;
+  readonly plans: OpenPlans;
   readonly pastTree: OpenFileRegistry['pastTree'];
   /** @throws UsageError UnknownConnection if the connection is not open. */
   readonly connection: (connectionId: string) => ActiveEnsembleConnection;
@@ -129,6 +132,17 @@ async function toEngineReview(
   return { review: selection, compareValues: await createReviewComparer(deps, work) };
 }
 
+async function toWriteOptions(
+  { hooks, plans }: JobSpecConversionDeps,
+  work: Extract<TransferJobSpec, { kind: 'write' }>,
+) {
+  if (work.plan !== undefined && work.reviewed !== true)
+    throw new UsageError('InvalidParams', 'plan: a job that follows a plan must be reviewed');
+
+  const extensions = work.plan && (await createPlanExtensions(hooks, plans.get(work.plan), work));
+  return { ...pickWriteOptions(work), ...pickSelectedZnodes(work), extensions };
+}
+
 /** The plan of selected rows reports their versions, which must be those that the rows have shown. */
 function pickSelectedZnodes({ only, parts, mappings }: Extract<TransferJobSpec, { kind: 'write' }>) {
   const listsVersions = only !== null || parts !== undefined ? true : undefined;
@@ -190,7 +204,7 @@ export async function toTransferEngineJobSpec(
     }
     case 'write': {
       const sides = { from: await side(work.from), to: await live(work.connectionId, work.path) };
-      return { kind: 'write', ...sides, ...pickWriteOptions(work), ...pickSelectedZnodes(work), ...reviewed };
+      return { kind: 'write', ...sides, ...(await toWriteOptions(deps, work)), ...reviewed };
     }
     case 'move': {
       const { policy, keepCounters, children, mappings } = work;

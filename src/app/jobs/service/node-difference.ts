@@ -17,6 +17,8 @@ import type { NodeRecord } from '#core/transfer/record.ts';
 import type { Clock } from '#core/base/clock.ts';
 import { TimeSlicer } from '#core/tasks/time-slicer.ts';
 import { copyStoredSettings } from '#core/transfer/values/copy-settings.ts';
+import type { OpenPlans } from './open-plans.ts';
+import { predictPlannedData } from './review-plans.ts';
 
 export interface ZnodeDiffDeps {
   readonly connections: ConnectionsService;
@@ -24,6 +26,7 @@ export interface ZnodeDiffDeps {
   readonly tools: TransferPlatformUtils;
   readonly opened: OpenFileRegistry;
   readonly clock: Clock;
+  readonly plans: OpenPlans;
 }
 
 /**
@@ -58,12 +61,26 @@ export async function readZnodeFromBothJobSides(
   const [nodeA, nodeB] = await Promise.all([readSide(deps, a, sourcePath, signal), readSide(deps, b, path, signal)]);
 
   const { work } = job;
-  const ids =
-    work.kind === 'write' ? (work.parts ?? work.only)?.find((each) => each.path === path)?.settings : undefined;
-  if (work.kind !== 'write' || ids === undefined || nodeA === null || nodeB === null) return { a: nodeA, b: nodeB };
+  if (work.kind !== 'write' || nodeA === null || nodeB === null) return { a: nodeA, b: nodeB };
 
   const roots = [work.from.kind === 'live' ? work.from.path : `/${work.from.below}`, work.path];
   const absolutePaths = roots.map((root) => toAbsolutePath(root, path));
+  if (work.plan !== undefined) {
+    const change = {
+      path,
+      absolutePaths,
+      a: { ...nodeB, path, changed: false },
+      b: { ...nodeA, path, changed: false },
+    };
+    const data = await new TimeSlicer(deps.clock, signal).run(
+      predictPlannedData(deps.plans.get(work.plan), work, change),
+    );
+    return { a: { ...nodeA, data: asArrayBufferBytesOrNull(data) }, b: nodeB };
+  }
+
+  const ids = (work.parts ?? work.only)?.find((each) => each.path === path)?.settings;
+  if (ids === undefined) return { a: nodeA, b: nodeB };
+
   const copying = copyStoredSettings({ source: nodeA.data, target: nodeB.data, ids, absolutePaths });
   const copied = await new TimeSlicer(deps.clock, signal).run(copying);
   return { a: 'data' in copied ? { ...nodeA, data: asArrayBufferBytesOrNull(copied.data) } : nodeA, b: nodeB };

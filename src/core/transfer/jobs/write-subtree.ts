@@ -29,6 +29,7 @@ import { probeDenial } from '../write/denial-probe.ts';
 import { DeniedWritePredictor } from '../write/denied-writes.ts';
 import { createNodeRereader, executeWritePlan } from '../write/execute-plan.ts';
 import { ExtraZnodeQueue, keepExtraZnodes } from '../write/extra-znodes.ts';
+import type { WritePassHooks } from '../write/extensions.ts';
 import { guardInheritedAcls, guardOpenAcls } from '../write/ignored-acls.ts';
 import type { PartialCopies } from '../write/partial-copies.ts';
 import type { DifferenceRecorder, PlannedDifferences } from '../write/planned-differences.ts';
@@ -66,6 +67,8 @@ export interface WriteSubtreeOptions extends WriteOptions {
   readonly partialCopies?: PartialCopies | undefined;
   readonly valueChecks: ValueChecks | null;
   readonly reviewedValues?: ReviewedValues | undefined;
+  /** See `WriteExtension`. */
+  readonly beginPass: (run: TransferJobRun) => Required<WritePassHooks>;
   readonly mode: WriteMode;
   /** Set if the pass must not widen access. See `WideningGuard`. */
   readonly readSourceParentLimit?: ((path: string) => Promise<number>) | undefined;
@@ -77,6 +80,8 @@ export interface WriteSubtreeOptions extends WriteOptions {
   /** Limits the pass to those differences. The plan has then also predicted the sequence counters. */
   readonly differences?: PlannedDifferences | undefined;
 }
+
+type PassOptions = WriteSubtreeOptions & { readonly hooks: Required<WritePassHooks> };
 
 /** @returns For a dry run, a summary of the znodes that a real run would not copy to the target. */
 export async function writeSubtree(
@@ -97,7 +102,10 @@ export async function writeSubtree(
 
   const keys = trimLists && !removeExtra ? opened.keys : undefined;
   const trimming = keys && { removeExtra: true, removalScope: selectKeysAndLeftovers(keys) };
-  return writePasses(run, opened, { ...options, ...trimming }, session, widening);
+  const hooks = options.beginPass(run);
+  const uncopied = await writePasses(run, opened, { ...options, ...trimming, hooks }, session, widening);
+  await hooks.finish();
+  return uncopied;
 }
 
 /** Returns null if the pass leaves permissions to the server. */
@@ -108,7 +116,7 @@ function createDenialPredictor(
   copiesAcls: boolean,
 ): DeniedWritePredictor | null {
   const planning = getPlanning(run, mode);
-  if (planning === undefined) return null;
+  if (planning === undefined || run.options.savedPlan === 'saving') return null;
 
   const isPreview = planning === 'preview';
   return new DeniedWritePredictor({
@@ -127,7 +135,7 @@ function createDenialPredictor(
 async function writePasses(
   run: TransferJobRun,
   opened: OpenedSubtree,
-  options: WriteSubtreeOptions,
+  options: PassOptions,
   session: SessionIdentities,
   widening: WideningGuard | undefined,
 ): Promise<UncopiedNodeSummary> {
@@ -139,7 +147,16 @@ async function writePasses(
   const strategy = predictor?.adapt(unpredicted) ?? unpredicted;
   const selection = mode.kind === 'reviewed' ? mode.selection : undefined;
   const isAtomic = mode.kind === 'atomic';
-  const plan = { target: to, strategy, acls, from, counters, selection, isAtomic };
+  const plan = {
+    target: to,
+    strategy,
+    acls,
+    from,
+    counters,
+    selection,
+    isAtomic,
+    inspectResult: options.hooks.inspectResult,
+  };
   const readAgain = (after: string | null) => readPairs(run, opened, options, after, null);
   const predict = (pairs: ZnodePairStream) => predictor?.observe(pairs, () => readParentAcl(run, to)) ?? pairs;
   const readFirstPass = (): ZnodePairStream => {
@@ -195,7 +212,7 @@ async function readParentAcl(run: TransferJobRun, to: LiveSubtreeRef): Promise<r
 async function createStrategy(
   run: TransferJobRun,
   { source, file, keys }: OpenedSubtree,
-  options: WriteSubtreeOptions,
+  options: PassOptions,
   session: SessionIdentities,
 ): Promise<NodeWriteStrategy> {
   const { to, policy, removeExtra, only, mode } = options;
@@ -213,7 +230,7 @@ async function createStrategy(
   if (keys && options.trimLists && policy === 'stop') strategy = stopAtLeftoverItems(strategy);
   if (keys && mode.kind === 'review') strategy = markLeftoverItems(strategy, keys.leftovers);
   if (format === 'dir' && (isReviewed || !removeExtra)) strategy = guardUnstatedData(strategy, isReviewed);
-  strategy = options.partialCopies?.adapt(strategy) ?? strategy;
+  strategy = options.hooks.limit(options.partialCopies?.adapt(strategy) ?? strategy);
   strategy = guardTableVersions(options.adaptStrategy?.(strategy) ?? strategy, {
     raise,
     raisesVersion: (current) => options.counters.raisesVersion(current),
@@ -227,7 +244,7 @@ async function createStrategy(
     strategy = limitToReviewedWrites(strategy, tokenRules, mode.selection, rules.isOwnChange);
 
   strategy = options.reviewedValues?.adapt(strategy) ?? strategy;
-  strategy = options.valueChecks?.adapt(strategy, raise) ?? strategy;
+  strategy = options.hooks.guard(options.valueChecks?.adapt(strategy, raise) ?? strategy);
   strategy = guardUnstatedAcls(strategy, options.privateValues, session, raise);
   const isWhole = run.options.dryRun || mode.kind === 'atomic';
   if (isWhole && policy !== 'skip') strategy = guardUnwritableTargets(strategy, raise);
@@ -242,7 +259,7 @@ async function createStrategy(
 function readPairs(
   run: TransferJobRun,
   { source, file, incompleteParents }: OpenedSubtree,
-  options: WriteSubtreeOptions,
+  options: PassOptions,
   after: string | null,
   within: ((path: string) => boolean) | null,
   observe = (pairs: ZnodePairStream) => pairs,
@@ -262,7 +279,7 @@ function readPairs(
       ? pairWithWholeTarget(run, entries, options, { after, within, acl })
       : new DestinationZnodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
   const marked = markOmittedZnodes(observe(pairs), 'a', incompleteParents);
-  const wanted = options.partialCopies?.replaceSources(marked) ?? marked;
+  const wanted = options.hooks.observe(options.partialCopies?.replaceSources(marked) ?? marked);
   return options.reviewedValues?.observe(wanted) ?? wanted;
 }
 

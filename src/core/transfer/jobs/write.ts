@@ -33,6 +33,7 @@ import { excludeStrayFiles, type DecideStrayFilesFn } from '../stray-files.ts';
 import type { ZnodeEntryStream } from '../walk/pairs.ts';
 import { createMissingParents, deleteCreatedParents } from '../write/create-parents.ts';
 import { findOwnExportZxid, keepLaterChanges, rejectPossibleReverts } from '../write/later-changes.ts';
+import { beginExtendedPass, type ExtendedJob } from '../write/extensions.ts';
 import { AtomicityCheck } from '../write/atomicity-check.ts';
 import { createPartialCopies } from '../write/partial-copies.ts';
 import { DifferenceRecorder, type PlannedDifferences } from '../write/planned-differences.ts';
@@ -202,12 +203,24 @@ async function prepareCopy(
     trimLists,
     from: checkpoint,
     privateValues,
+    beginPass: await prepareExtensions(run, spec, opened),
     valueChecks: createValueChecks(spec, opened),
     partialCopies: createPartialCopies(run, spec, opened),
     reviewedValues: spec.compareValues && new ReviewedValues(spec, run.control.slicer),
     ...(adaptStrategy && { adaptStrategy }),
   };
   return { ...source, spec, checkpoint, options, counters, targetNodes };
+}
+
+async function prepareExtensions(
+  run: TransferJobRun,
+  spec: CopySpec,
+  { source }: OpenedSubtree,
+): Promise<WriteSubtreeOptions['beginPass']> {
+  const { from, to, extensions = [] } = spec;
+  const job: ExtendedJob = { run, from, to, copiesAcls: run.options.acl && source.acls, isReviewed: isReviewed(spec) };
+  for (const extension of extensions) await extension.prepare?.(job);
+  return (pass) => beginExtendedPass(extensions, { ...job, run: pass });
 }
 
 /** People edit the files of a folder. Any other source holds values as they were stored, or single settings. */
@@ -259,9 +272,9 @@ function createSourceParentCheck(
 /** Whether an interrupted run has written all znodes, so that only the counters remain. */
 const isCopyFinished = ({ checkpoint }: PreparedCopy): boolean => checkpoint?.phase === 'counters';
 
-/** Without `acl`, the user has chosen the ACL of new znodes. A review has already checked those that it listed. */
+/** With `--no-acl` or `--inherit-acl`, the user has chosen who reads new znodes. A review has already checked those that it listed. */
 const checksPrivateValues = ({ options }: TransferJobRun, { review }: CopySpec): boolean =>
-  options.acl && (typeof review !== 'object' || review.createsAfter !== null);
+  (options.acl || options.newAcl !== undefined) && (typeof review !== 'object' || review.createsAfter !== null);
 
 /** The policy `unchanged` needs versions to recognize later changes, and only our own format has them. */
 function mayRevertLaterChanges(run: TransferJobRun, { spec, opened }: PreparedCopy): boolean {
@@ -340,9 +353,9 @@ function recordTargetSize(run: TransferJobRun, { spec, targetNodes }: PreparedCo
   run.hazards.add([{ kind: 'deletesMost', count: deleted, paths, total }]);
 }
 
-/** Deletes the parents that an archived job has created. A review does not list them, so it keeps them. */
+/** Deletes the parents that an archived job has created. A review and a plan do not list them, so those keep them. */
 async function deleteParentsOfUndoneJob(run: TransferJobRun, { spec, only, opened }: PreparedCopy): Promise<void> {
-  if (!spec.removeExtra || only !== null || spec.review !== undefined) return;
+  if (!spec.removeExtra || only !== null || spec.review !== undefined || run.options.savedPlan) return;
   await deleteCreatedParents(run, spec.to, opened.file?.metadata.createdParents ?? []);
 }
 
@@ -421,8 +434,9 @@ async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<Check
   const { file, nodesTotal } = copy.opened;
   const isEmpty = run.options.planning !== undefined && (await isTargetEmpty(run, copy.spec.to));
   const isQuick = file === undefined ? nodesTotal === 1 : file.nodes <= SMALL_FILE_ZNODES;
+  const isExtended = copy.spec.extensions !== undefined;
   // A script that only streams into an empty target has no conflict to find, and would take twice as long.
-  const needsPlan = run.options.planning !== undefined && (!isEmpty || isQuick || run.hazards.asks);
+  const needsPlan = run.options.planning !== undefined && (!isEmpty || isQuick || run.hazards.asks || isExtended);
   if (!needsPlan) {
     await copy.exclusions?.finish(false);
     await run.hazards.settle();
@@ -492,8 +506,8 @@ async function settlePlan(run: TransferJobRun, plan: TransferJobRun): Promise<Ha
 
 /** Counts the target's znodes, without those that no job deletes, such as ephemeral and excluded ones. */
 function countComparedZnodes({ report: { counts, leftOut } }: TransferJobRun): number {
-  const { hasChildren = 0, writesFailed = 0, aclHidden = 0 } = leftOut;
+  const { hasChildren = 0, writesFailed = 0, aclHidden = 0, notInPlan = 0 } = leftOut;
   const skippedByRule =
-    Object.values(leftOut).reduce((sum, nodes) => sum + nodes, 0) - hasChildren - writesFailed - aclHidden;
+    Object.values(leftOut).reduce((sum, nodes) => sum + nodes, 0) - hasChildren - writesFailed - aclHidden - notInPlan;
   return counts.same + counts.change + counts.remove + counts.leave - skippedByRule;
 }

@@ -19,6 +19,9 @@ export interface ComparedValues {
 
 export type ValueComparer = (values: ComparedValues) => TimeSlicedTask<ValueDetails>;
 
+/** Recognises a znode whose whole value is a secret, although its name does not say so. */
+export type SecretPathTest = (path: string) => boolean;
+
 /** The options `--patch` and `--ignore-field`. */
 export interface PatchRequest {
   readonly patch: boolean;

@@ -7,7 +7,7 @@ import { listLines } from './list-lines.ts';
 import { listSettings } from './list-settings.ts';
 import { findMarkedSettings, findMarksInValues } from './marked-changes.ts';
 import { toMaskedZnode } from './masked-znode.ts';
-import type { ComparedValues, PatchRequest, ValueComparer } from './ports.ts';
+import type { ComparedValues, PatchRequest, SecretPathTest, ValueComparer } from './ports.ts';
 
 /** A znode beyond one of these limits is listed as one row. */
 export const MAX_LISTED_SETTINGS = 50_000;
@@ -71,8 +71,7 @@ export function createRowComparer(rules?: MarkRules): ValueComparer {
 }
 
 export interface PatchOptions extends PatchRequest {
-  /** Recognises a znode whose whole value is a secret, although its name does not say so. */
-  readonly isSecretPath: (path: string) => boolean;
+  readonly isSecretPath: SecretPathTest;
 }
 
 const withoutSecrets = ({ id: _id, unmasked: _unmasked, ...masked }: ListedSetting): ListedSetting => masked;
@@ -99,3 +98,7 @@ export function createPatchComparer({ patch, ignoredFields, isSecretPath }: Patc
     };
   };
 }
+
+/** Describes every change of a value that a job writes, without its secrets. */
+export const createChangeComparer = (isSecretPath: SecretPathTest): ValueComparer =>
+  createPatchComparer({ patch: true, ignoredFields: [], isSecretPath });

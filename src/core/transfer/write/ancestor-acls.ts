@@ -24,7 +24,7 @@ interface Ancestor {
 const UNKNOWN_PARENT_ACL: NodeWriteRefusal = {
   reason: 'parentAclUnknown',
   message:
-    "the znode would inherit its parent's ACL, which this session cannot read in full. Add credentials with ADMIN permission on the parent, or create the znode first",
+    "the znode would inherit its parent's ACL, which this session cannot read in full. State its ACL with --acl, add credentials with ADMIN permission on the parent, or create the znode first",
 };
 
 const DISJOINT_ACLS: NodeWriteRefusal = {
@@ -95,7 +95,7 @@ export class AncestorAclTracker {
    * @param limit The ACL that the znode has in the source. The result grants only access that both this ACL and the
    *   parent's ACL grant.
    */
-  inherit(path: string, limit: ParentAcl): { readonly acl: readonly Acl[] } | NodeWriteRefusal {
+  inherit(path: string, limit: ParentAcl, mayBeMasked = false): { readonly acl: readonly Acl[] } | NodeWriteRefusal {
     const parent = this.#findParent(path).acl;
     const inherited = inheritAcl(parent, this.#identities);
     const ceiling = inherited.kind === 'known' ? inherited.acl : parent;
@@ -103,7 +103,7 @@ export class AncestorAclTracker {
     let acl = ceiling;
     if (limit !== null) acl = widensAccess(ceiling, limit) ? intersectAcls(ceiling, limit) : limit;
     if (acl.length === 0) return hasMaskedDigest(ceiling) ? UNKNOWN_PARENT_ACL : DISJOINT_ACLS;
-    return hasMaskedDigest(acl) ? UNKNOWN_PARENT_ACL : { acl };
+    return hasMaskedDigest(acl) && !mayBeMasked ? UNKNOWN_PARENT_ACL : { acl };
   }
 
   #findParent(path: string): Omit<Ancestor, 'path'> {

@@ -5,53 +5,62 @@ import { listAuthenticatedIdentities } from '../../model/acl-rights.ts';
 import { OPEN_ACL } from '../../model/acl.ts';
 import { isKeeperError, UsageError } from '../../model/errors.ts';
 import { inheritAcl } from '../../model/inherited-acl.ts';
-import { isProtectedParent } from '../../model/public-access.ts';
+import { getPublicPerms, getPublicPermsLimit } from '../../model/public-access.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import { ChangeArchive } from '../archive/change-archive.ts';
 import type { TransferJobRun } from '../run.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 
-/**
- * The new znodes have no data, and inherit the ACL of the nearest existing ancestor, unless the job has `openAcl`. A dry
- * run only reports them.
- *
- * @throws UsageError BadOptions if that ACL is not known in full, or NoNode if the chroot is missing.
- * @throws HazardRefusal if `openAcl` needs consent.
- */
-export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeRef): Promise<void> {
-  const endpoint = run.endpoint(to);
+/** Returns the missing ancestors of a job's target, topmost first. */
+export async function listMissingParents(run: TransferJobRun, to: LiveSubtreeRef): Promise<string[]> {
   const ancestors: string[] = [];
   for (let path = getParentPath(to.path); path !== null; path = getParentPath(path)) ancestors.unshift(path);
 
+  const endpoint = run.endpoint(to);
   const exists = await Promise.all(ancestors.map((path) => endpoint.read((client) => znodeExists(client, path))));
-  const firstMissing = exists.indexOf(false);
-  if (firstMissing < 0) return;
+  return exists.includes(false) ? ancestors.slice(exists.indexOf(false)) : [];
+}
 
-  const nearest = ancestors[firstMissing - 1];
-  if (nearest === undefined) throw new UsageError('NoNode', 'the root znode does not exist (NoNode)');
+/**
+ * The new znodes have no data, and inherit the ACL of the nearest existing ancestor, unless the job has `openAcl`. If
+ * that ACL is hidden, they get the job's `newAcl`. A dry run only reports them.
+ *
+ * @throws UsageError BadOptions if that ACL is not known in full, or NoNode if the chroot is missing.
+ * @throws HazardRefusal if `openAcl` or `newAcl` needs consent.
+ */
+export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeRef): Promise<void> {
+  const endpoint = run.endpoint(to);
+  const missing = await listMissingParents(run, to);
+  const [topmost] = missing;
+  if (topmost === undefined) return;
+
+  const nearest = getParentPath(topmost);
+  if (nearest === null) throw new UsageError('NoNode', 'the root znode does not exist (NoNode)');
+  if (run.options.savedPlan === 'saving') return void run.createdParents.push(...missing);
+
   const [head, session] = await Promise.all([
     new NodeReader(endpoint, true).readMetadata(nearest),
     endpoint.readIdentities(),
   ]);
   const nearestAcl = head.absent === null ? head.acl : null;
-  // A script may have no plan. A plan and a dry run find the same hazard at the job's root.
-  const createsOpenParents = run.options.openAcl === true && !run.options.dryRun;
-  if (createsOpenParents && isProtectedParent(nearestAcl))
-    run.hazards.raise('opensParent', ancestors[firstMissing] ?? to.path);
-
-  const ancestorAcl = run.options.openAcl === true ? OPEN_ACL : nearestAcl;
-  const inherited = inheritAcl(ancestorAcl, listAuthenticatedIdentities(session));
-  if (inherited.kind !== 'known')
+  const inherited = inheritAcl(nearestAcl, listAuthenticatedIdentities(session));
+  const knownAcl = inherited.kind === 'known' ? inherited.acl : run.options.newAcl;
+  const acl = run.options.openAcl === true ? OPEN_ACL : knownAcl;
+  if (acl === undefined)
     throw new UsageError(
       'BadOptions',
-      `the missing parents would inherit the ACL of ${nearest}, which this session cannot read in full. Add credentials with ADMIN permission on it, or create the parents first`,
+      `the missing parents would inherit the ACL of ${nearest}, which this session cannot read in full. State their ACL with --acl, add credentials with ADMIN permission on it, or create the parents first`,
     );
 
-  for (const path of ancestors.slice(firstMissing)) {
+  // A script may have no plan. A plan and a dry run find the same hazard at the job's root.
+  const opensAncestor = (getPublicPerms(acl) & ~getPublicPermsLimit(nearestAcl)) !== 0;
+  if (opensAncestor && !run.options.dryRun) run.hazards.raise('opensParent', topmost);
+
+  for (const path of missing) {
     if (!run.options.dryRun) {
       const created = await endpoint
-        .read((client) => client.create(path, new Uint8Array(0), { acl: inherited.acl }))
+        .read((client) => client.create(path, new Uint8Array(0), { acl }))
         .catch((error: unknown) => {
           // This makes the create idempotent, so it may be retried after a lost reply.
           if (!isKeeperError(error, 'NodeExists')) throw error;

@@ -4,7 +4,7 @@ import { listAuthenticatedIdentities } from '../../model/acl-rights.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import { getKindFromStat } from '../../model/stat.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
-import type { LiveSubtreeRef, ReviewSelection } from '../api.ts';
+import type { JobNodeResult, LiveSubtreeRef, ReviewSelection } from '../api.ts';
 import type { UndoBeforeImageStore } from '../before-image-store.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { JobCheckpoint } from '../job-log.ts';
@@ -49,6 +49,7 @@ export interface ExecuteWritePlanOptions {
   readonly differences?: PlannedDifferences | undefined;
   /** Set if the writes delete the source of a move. */
   readonly isMoveSource?: boolean;
+  readonly inspectResult?: (item: JobNodeResult) => JobNodeResult;
 }
 
 /**
@@ -144,6 +145,8 @@ async function createPlanner(
       keepsCounters: counters?.keeps === true,
       keepsCreatedCounters: counters?.keepsCreated === true,
       openAcl: !run.options.acl && run.options.openAcl === true,
+      newAcl: run.options.newAcl,
+      isForOtherLogin: run.options.savedPlan === 'saving',
       ancestors: new AncestorAclTracker(
         new NodeReader(endpoint, true),
         target.path,

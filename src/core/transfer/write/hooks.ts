@@ -31,6 +31,8 @@ export interface WritePipelineHookDeps {
   readonly counters?: SequenceCounterCopier | undefined;
   readonly differences?: PlannedDifferences | undefined;
   readonly isMoveSource?: boolean;
+  /** See `WritePassHooks`. */
+  readonly inspectResult?: (item: JobNodeResult) => JobNodeResult;
 }
 
 export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipelineHooks {
@@ -49,7 +51,7 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
       if (report.action === 'create') deps.counters?.markCreated(toAbsolutePath(root, step.relative));
       if (report.reason === 'NoAuth' || report.warnings?.includes('needsAuth')) noteDenial(deps, step, report);
       const isLeftBehind = deps.isMoveSource === true && report.action === 'fail';
-      reportZnode(run, root, step, isLeftBehind ? { ...report, message: describeKeptSource(root, step) } : report);
+      reportZnode(deps, step, isLeftBehind ? { ...report, message: describeKeptSource(root, step) } : report);
     },
     onFinalOutcome(step, outcome, maybeApplied) {
       trackTemporaryAcl(deps.temporary, step, outcome, maybeApplied);
@@ -146,8 +148,7 @@ function reportFinalAcl(run: TransferJobRun, step: WriteStep, report: NodeWriteR
 }
 
 function reportZnode(
-  run: TransferJobRun,
-  root: string,
+  { run, root, inspectResult = (item) => item }: WritePipelineHookDeps,
   step: NoRequestPlanStep | WriteStep,
   report: NodeWriteReport,
 ): void {
@@ -161,7 +162,7 @@ function reportZnode(
     run.hazards.raise('writeFails', absolutePath, describeUnwritable(report));
 
   if (isListed(step, report, run.options.dryRun))
-    run.report.add(toReportItem(step.relative, report, warnings), leftOut);
+    run.report.add(inspectResult(toReportItem(step.relative, report, warnings)), leftOut);
   else run.report.count(report.action, leftOut ? report.reason : null);
 
   run.count(step.relative, report.dataLength);

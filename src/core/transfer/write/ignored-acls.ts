@@ -27,7 +27,7 @@ export function guardOpenAcls(strategy: NodeWriteStrategy, raise: RaiseHazardFn)
   };
 }
 
-/** Guards a job whose znodes keep their ACL, or get their parent's. */
+/** Guards a job whose znodes keep their ACL, or get their parent's or a stated one. */
 export function guardInheritedAcls(strategy: NodeWriteStrategy, raise: RaiseHazardFn): NodeWriteStrategy {
   return {
     ...strategy,
@@ -44,7 +44,10 @@ export function guardInheritedAcls(strategy: NodeWriteStrategy, raise: RaiseHaza
       const isPublished = isPublishedBy(source, acl);
       const warned = isPublished ? addReportWarnings(planned, ['exposesValue']) : planned;
       const report = strategy.reviewCreate?.(path, warned, want, acl, source) ?? warned;
-      if (isPublished && report.action === 'create') raise('publishesValue', path);
+      if (report.action !== 'create') return report;
+
+      if (isPublished) raise('publishesValue', path);
+      if (report.warnings?.includes('opensParent')) raise('opensParent', path);
       return report;
     },
   };

@@ -2,6 +2,7 @@
 
 import type { ZooKeeper } from '../../client/api.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
+import type { Acl } from '../../model/acl.ts';
 import type { UndoBeforeImageStore } from '../api.ts';
 import type { JobResumeLog } from '../job-log.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
@@ -19,6 +20,10 @@ export interface WritePlannerOptions {
   readonly acls: boolean;
   /** Whether new znodes get `world:anyone:cdrwa` instead of their parent's ACL (see JobOptions.openAcl). */
   readonly openAcl: boolean;
+  /** See `JobOptions.newAcl`. */
+  readonly newAcl?: readonly Acl[] | undefined;
+  /** Set if the dry run saves a plan. The ACL of a new znode is then planned as this login sees it, even if masked. */
+  readonly isForOtherLogin?: boolean;
   readonly keepsCounters: boolean;
   /** Whether the job keeps the counters in use on the znodes that it creates. */
   readonly keepsCreatedCounters: boolean;

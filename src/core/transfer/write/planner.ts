@@ -7,6 +7,7 @@
 import { expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
 import { OPEN_ACL } from '../../model/acl.ts';
 import type { UsageError } from '../../model/errors.ts';
+import { getPublicPerms } from '../../model/public-access.ts';
 import { getSkipRule } from '../../model/skip-reasons.ts';
 import type { ZnodeBeforeImage } from '../api.ts';
 import { createWriteIntent, type DeferredNodeAction, type JobWriteIntent } from '../job-log.ts';
@@ -265,7 +266,7 @@ export class TransferWritePlanner {
   }
 
   #create(out: Batch, relative: string, planned: NodeWriteReport, source: NodeRecord, hasChildren: boolean): void {
-    const { ancestors, session, dryRun, strategy, widening } = this.#options;
+    const { ancestors, session, dryRun, strategy, widening, isForOtherLogin } = this.#options;
     widening?.checkCreate(relative, source, ancestors);
 
     const wanted = this.#chooseFinalAcl(relative, source);
@@ -274,7 +275,10 @@ export class TransferWritePlanner {
     const counter =
       findCounterBlockedByAcl(this.#options, source, wanted.acl, hasChildren) ??
       findDefaultCounterBlockedByAcl(this.#options, source, wanted.acl, hasChildren);
-    const grant = chooseInitialAcl(wanted, hasChildren, session, counter !== undefined);
+    const grant =
+      isForOtherLogin && wanted.acl !== null
+        ? { acl: wanted.acl, final: null, masked: false }
+        : chooseInitialAcl(wanted, hasChildren, session, counter !== undefined);
     if ('reason' in grant) return this.#fail(out, relative, { ...planned, action: 'fail', ...grant });
 
     const acl = grant.final ?? grant.acl;
@@ -293,14 +297,14 @@ export class TransferWritePlanner {
     else this.#addCreateSteps(out, relative, note, act, grant.final, counter);
   }
 
-  /** Returns the ACL that a new znode should end up with: the open ACL, an inherited one, or that of the source. */
+  /** Returns the ACL that a new znode should end up with: the open or stated ACL, an inherited one, or that of the source. */
   #chooseFinalAcl(relative: string, source: NodeRecord): Pick<NodeRecord, 'acl' | 'aclMasked'> | NodeWriteRefusal {
-    const { acls, openAcl, ancestors } = this.#options;
-    if (openAcl) return { acl: OPEN_ACL, aclMasked: false };
+    const { acls, openAcl, newAcl, ancestors } = this.#options;
+    if (openAcl || newAcl) return { acl: newAcl ?? OPEN_ACL, aclMasked: false };
     if (!this.#inheritsAcl(source)) return source;
 
     const limit = acls && source.defaultAcl !== true ? source.acl : null;
-    const inherited = ancestors.inherit(relative, limit);
+    const inherited = ancestors.inherit(relative, limit, this.#options.isForOtherLogin);
     return 'reason' in inherited ? inherited : { aclMasked: false, ...inherited };
   }
 
@@ -311,9 +315,9 @@ export class TransferWritePlanner {
     source: NodeRecord,
     grant: InitialAclPlan,
   ): NodeWriteReport {
-    const { openAcl, ancestors, session } = this.#options;
+    const { openAcl, newAcl, ancestors, session } = this.#options;
     const acl = grant.final ?? grant.acl;
-    const warnings = findAclWarnings(null, acl, session);
+    const warnings = this.#options.isForOtherLogin ? [] : findAclWarnings(null, acl, session);
 
     // A substitute ACL has its own warning, so it counts only if the ACL of the source is wider too.
     const compared = grant.masked && source.acl !== null ? [acl, source.acl] : [acl];
@@ -321,6 +325,7 @@ export class TransferWritePlanner {
       ? ancestors.getProtectedPerms(relative) !== 0
       : compared.every((each) => ancestors.isWiderThanParent(relative, expandAuthSchemeAclEntries(each, session)));
     if (isWiderThanParent) warnings.push('widerThanParent');
+    if (newAcl && (getPublicPerms(newAcl) & ancestors.getProtectedPerms(relative)) !== 0) warnings.push('opensParent');
 
     return addReportWarnings(grant.masked ? { ...planned, ...SUBSTITUTE_ACL_REPORT } : planned, warnings);
   }

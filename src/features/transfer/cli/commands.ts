@@ -57,7 +57,9 @@ import {
   parseConflictPolicy,
   parseDiffOperands,
 } from './arguments.ts';
-import { createPatchOptions } from './patch-options.ts';
+import { createPlanOptions, parsePlanOptions } from './plan-options.ts';
+import { createAclOption, parseAclOption } from './acl-option.ts';
+import { createPatchOptions, createWritePatchOptions, parseWritePatchOptions } from './patch-options.ts';
 
 type OnParsed = (command: TransferCommand) => void;
 
@@ -171,6 +173,9 @@ function addMirrorCommands(add: AddTransferCommand): void {
     createRemoveExtraOption(),
     createYesOption('do not ask, and allow --remove-extra to delete more than half of the target'),
     createExcludeOption(),
+    ...createWritePatchOptions(),
+    ...createPlanOptions(),
+    createAclOption(),
     ...createWriteOptions(),
     createNoArchiveOption(),
   ];
@@ -271,6 +276,9 @@ const parseMirrorArguments = <Source extends SubtreeOrExportFileArgument>(
   ...parseWriteOptions(options),
   ...parseArchiveOption(options),
   ...parseExclusionOptions(options, from, to),
+  ...parseWritePatchOptions(options),
+  ...parsePlanOptions(options),
+  ...(options.newAcl !== undefined && { newAcl: parseAclOption(options.newAcl) }),
   ...(options.yes && { yes: options.yes }),
 });
 
@@ -304,7 +312,7 @@ const createPartOption = (what: string): Option =>
 
 function parseWriteOptions(options: RawTransferOptions): WriteOptions {
   const { policy = 'stop', removeExtra = false, trimLists } = options;
-  if (removeExtra && !policyAllowsRemoval(policy)) {
+  if (removeExtra && !policyAllowsRemoval(policy) && options.plan === undefined) {
     throw new InvalidArgumentError('--remove-extra requires --policy overwrite or --policy unchanged');
   }
   if (trimLists && policy !== 'overwrite') throw new InvalidArgumentError('--trim-lists requires --policy overwrite');
@@ -363,15 +371,16 @@ function toTransferSettings(
     values === undefined
       ? named(name, () => readAuthFromEnv(env, name))
       : named(option, () => parseAuthArguments(values));
+  const keepsAcls = options.inheritAcl === true || options.newAcl !== undefined;
   return {
-    dryRun: options.dryRun === true,
-    acl: options.acl && options.inheritAcl !== true,
-    ...(options.inheritAcl === true ? { inheritAcl: true } : {}),
+    dryRun: options.dryRun === true || options.savePlan !== undefined,
+    acl: options.acl !== false && !keepsAcls,
+    ...(keepsAcls && { inheritAcl: true }),
     ...(options.archive === false && { noArchive: true }),
     ...(options.saveLarge && { saveLarge: true }),
     ephemerals: options.ephemerals === true,
     rate: options.rate ?? null,
-    resume: options.resume === true ? 'resume' : options.restart === true ? 'restart' : 'none',
+    resume: chooseResumeMode(options),
     auth: readAuth('ZOOSCOPE_AUTH', '--auth', options.auth),
     authFrom: readAuth('ZOOSCOPE_AUTH_FROM', '--auth-from', options.authFrom),
     authTo: readAuth('ZOOSCOPE_AUTH_TO', '--auth-to', options.authTo),
@@ -384,6 +393,12 @@ function toTransferSettings(
     quiet: options.quiet === true,
     ...(options.allowReadOnly && { canBeReadOnly: true }),
   };
+}
+
+/** A plan is always checked whole. It accepts the znodes that an interrupted run has written. */
+function chooseResumeMode({ plan, resume, restart }: RawTransferOptions): TransferCommandSettings['resume'] {
+  if (plan !== undefined || restart === true) return 'restart';
+  return resume === true ? 'resume' : 'none';
 }
 
 /**

@@ -36,6 +36,7 @@ const USAGE_CODES = [
   'LogMismatch',
   'NotInFile',
   'NothingWritten',
+  'PlanMismatch',
   'NoNode',
 ];
 
@@ -78,8 +79,8 @@ export function getTransferExitCode(input: TransferExitCodeInput): number {
 
   if (dryRun && hasStoppedOnConflict(end)) return EXIT_TRANSFER_INCOMPLETE;
   if (end.failure?.code === 'TooManyCounterSteps') return EXIT_TRANSFER_INCOMPLETE;
-  // A dry run finds a misspelled exclusion only at its end.
-  if (dryRun && end.failure?.code === 'BadOptions') return EXIT_USAGE;
+  // A dry run finds a misspelled exclusion, or a difference from a plan, only at its end.
+  if (dryRun && ['BadOptions', 'BadPlan', 'PlanMismatch'].includes(end.failure?.code ?? '')) return EXIT_USAGE;
 
   if (end.state === 'stopped' || end.state === 'cancelled') return getEarlyStopExitCode(input);
   if (failsDryRun(end.hazards)) return EXIT_TRANSFER_INCOMPLETE;

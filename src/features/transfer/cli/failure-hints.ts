@@ -132,7 +132,8 @@ export async function addFailureHints(
     return { ...result, failure: new UsageError(result.failure.code, message) };
   }
   if (result.failure?.code === 'NothingWritten') {
-    const message = `${result.failure.message}. Nothing was written. Use --keep-going to write the other znodes`;
+    const advice = 'plan' in task ? '' : '. Use --keep-going to write the other znodes';
+    const message = `${result.failure.message}. Nothing was written${advice}`;
     return { ...result, failure: new UsageError(result.failure.code, message) };
   }
   if (result.failure?.code === 'TooManyCounterSteps') {

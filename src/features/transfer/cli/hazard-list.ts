@@ -16,3 +16,6 @@ export const toHazardJson = ({ kind, count, paths, details }: HazardFinding) => 
   ...(details !== undefined && { details }),
   option: HAZARDS[kind].option ?? null,
 });
+
+/** The error has a line for each znode that differs from the plan. */
+export const formatPlanMismatch = ({ message }: Error): string => `zooscope: ${message.replaceAll('\n', '\n  - ')}\n`;

@@ -13,6 +13,8 @@ const EXAMPLES: Readonly<Record<string, readonly HelpExample[]>> = {
   ],
   import: [
     ['Preview an import', 'zooscope import app.jsonl.gz zk-1:2181 /app --policy overwrite --dry-run'],
+    ['Save a plan for a review', 'zooscope import config zk-1:2181 /shop --policy overwrite --save-plan release.plan'],
+    ['Apply exactly that plan', 'zooscope import config zk-1:2181 /shop --plan release.plan'],
     ['Restore only the missing znodes', 'zooscope import app.jsonl.gz zk-1:2181 /app --policy skip'],
     ['Create a znode for each key', 'zooscope import application.yml zk-1:2181 /config/shop -p'],
   ],

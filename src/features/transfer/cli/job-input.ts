@@ -26,6 +26,7 @@ import type { DataDirTransferSource } from './read-data-dir-side.ts';
 import type {
   ExportFileArgument,
   EnsembleSubtreeArgument,
+  MirrorTask,
   SubtreeOrExportFileArgument,
   TransferCommand,
   TransferOperationAndOperands,
@@ -50,9 +51,18 @@ export function toTransferJobOptions(command: TransferCommand): JobOptions {
     // A dry run has no automatic archive.
     ...(dryRun && !settings.noArchive && { isUndoable: true }),
     accepts: listCommandAcceptances(command),
-    ...((task.verb === 'import' || task.verb === 'copy') && { planning: dryRun ? 'preview' : 'plan' }),
+    ...((task.verb === 'import' || task.verb === 'copy') && toMirrorOptions(task, dryRun)),
     ...(task.verb !== 'move' && task.verb !== 'delete' && pickExclusionOptions(task)),
     ...(acl || inheritAcl ? {} : { openAcl: true }),
+  };
+}
+
+function toMirrorOptions({ newAcl, savePlan, plan }: MirrorTask, dryRun: boolean): Partial<JobOptions> {
+  return {
+    planning: dryRun ? 'preview' : 'plan',
+    newAcl,
+    ...(savePlan !== undefined && { savedPlan: 'saving' }),
+    ...(plan !== undefined && { savedPlan: 'applying' }),
   };
 }
 
@@ -106,6 +116,7 @@ export async function prepareTransferJobSpec(
         only: past?.only ?? null,
         undoesSession: task.verb === 'copy' && task.from.past?.undoSession !== undefined,
         ...pickWriteOptions(task),
+        extensions: await loadExtensions(task, sides.command, deps.dataDirectory),
         archive,
       };
     }
@@ -144,6 +155,11 @@ export async function prepareTransferJobSpec(
 async function loadValueComparer(task: Extract<TransferOperationAndOperands, { verb: 'diff' }>, dataDirectory: string) {
   if (task.patch === undefined && task.ignoredFields === undefined) return undefined;
   return (await import('./patch-comparer.ts')).loadPatchComparer(task, dataDirectory);
+}
+
+async function loadExtensions(task: MirrorTask, { savedPlan }: TransferCommand, dataDirectory: string) {
+  if (task.patch === undefined && task.ignoredFields === undefined && savedPlan === undefined) return undefined;
+  return (await import('./patch-comparer.ts')).loadValueExtensions(task, savedPlan, dataDirectory);
 }
 
 async function loadRedactionRules(dataDirectory: string): Promise<RedactionRules> {

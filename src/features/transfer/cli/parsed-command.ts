@@ -3,11 +3,13 @@
 import type { ExportFormat } from '#core/transfer/api.ts';
 import type { ConfigFileChoice } from '#core/model/config-formats.ts';
 import type { CopyOptions, ExclusionOptions, RemovalOptions, TransferOptions } from '#core/transfer/options.ts';
+import type { SavedPlan } from '#core/transfer/saved-plan/plan.ts';
 import type { ExportCompression } from '#core/transfer/ports.ts';
 import type { ConnectionAccessArguments } from '#app/connections/cli/access/access-options.ts';
 import type { PointInTimeArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 import type { EnsembleTarget } from '#app/connections/contract/target.ts';
 import type { AuthArgument } from '#app/shared/cli/arguments.ts';
+import type { Acl } from '#core/model/acl.ts';
 import type { HazardOption } from '#core/model/hazards.ts';
 import type { IgnoredField } from '#core/model/ignored-fields.ts';
 
@@ -57,6 +59,25 @@ interface WriteOperands<Verb, Source> {
   readonly yes?: true;
 }
 
+/** The options `--patch` and `--ignore-field`. */
+export interface PatchArguments {
+  readonly patch?: true;
+  readonly ignoredFields?: readonly IgnoredField[];
+}
+
+export interface PlanArguments {
+  /** The file of `--save-plan`. */
+  readonly savePlan?: string;
+  /** The file of `--plan`, and whether the command states a policy too. */
+  readonly plan?: { readonly file: string; readonly hasPolicy: boolean };
+}
+
+interface MirrorArguments extends TransferOptions, PatchArguments, PlanArguments {
+  readonly newAcl?: readonly Acl[];
+}
+
+export type MirrorTask = Extract<TransferOperationAndOperands, { verb: 'import' | 'copy' }>;
+
 /** The operation of a transfer command and its operands. `from` is read and `to` is written. */
 export type TransferOperationAndOperands =
   | (ExclusionOptions &
@@ -72,8 +93,8 @@ export type TransferOperationAndOperands =
         readonly consistent?: boolean;
         readonly yes?: true;
       })
-  | (TransferOptions & WriteOperands<'import', ExportFileArgument>)
-  | (TransferOptions & WriteOperands<'copy', EnsembleSubtreeArgument>)
+  | (MirrorArguments & WriteOperands<'import', ExportFileArgument>)
+  | (MirrorArguments & WriteOperands<'copy', EnsembleSubtreeArgument>)
   | (CopyOptions & WriteOperands<'move', EnsembleSubtreeArgument>)
   | {
       readonly verb: 'delete';
@@ -87,23 +108,22 @@ export type TransferOperationAndOperands =
       /** Set if `--recursive` has no effect, because of `--where`. */
       readonly ignoresRecursive?: true;
     }
-  | (ExclusionOptions & {
-      readonly verb: 'diff';
-      readonly a: SubtreeOrExportFileArgument;
-      readonly b: SubtreeOrExportFileArgument;
-      readonly counters?: true;
-      readonly patch?: true;
-      readonly ignoredFields?: readonly IgnoredField[];
-      /** Whether a znode that is not proven identical causes exit code 1. See `failsComparison`. */
-      readonly strict?: boolean | undefined;
-    });
+  | (ExclusionOptions &
+      PatchArguments & {
+        readonly verb: 'diff';
+        readonly a: SubtreeOrExportFileArgument;
+        readonly b: SubtreeOrExportFileArgument;
+        readonly counters?: true;
+        /** Whether a znode that is not proven identical causes exit code 1. See `failsComparison`. */
+        readonly strict?: boolean | undefined;
+      });
 
 export interface TransferCommandSettings {
   readonly dryRun: boolean;
   readonly acl: boolean;
   /**
-   * Set by `--inherit-acl`. New znodes then inherit their parent's ACL instead of being open to everyone. It applies
-   * only if `acl` is false.
+   * Set by `--inherit-acl` and `--acl`. New znodes then get their parent's or the stated ACL instead of being open to
+   * everyone. It applies only if `acl` is false.
    */
   readonly inheritAcl?: true;
   /** The given options that only accept hazards. */
@@ -146,6 +166,8 @@ export interface TransferCommand {
   readonly kind: 'transfer';
   readonly task: TransferOperationAndOperands;
   readonly settings: TransferCommandSettings;
+  /** The content of the task's `plan`. */
+  readonly savedPlan?: SavedPlan;
   /** Set if Zooscope, and not the user, has chosen the task's archive. */
   readonly hasAutomaticArchive?: true;
   /** Set if that archive lacks changes of the interrupted run that the job continues. */

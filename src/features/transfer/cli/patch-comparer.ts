@@ -1,19 +1,42 @@
-/** Creates what `diff --patch` and `--ignore-field` need. It has the parsers and the lenses, so it loads on demand. */
+/** Creates what `--patch`, `--ignore-field` and `--plan` need. It has the parsers and the lenses, so it loads on demand. */
 
 import { addRelativeZnodes } from '#core/model/ignored-fields.ts';
+import { PlanFollower } from '#core/transfer/saved-plan/follower.ts';
+import type { SavedPlan } from '#core/transfer/saved-plan/plan.ts';
+import { createIgnoredFieldsExtension } from '#core/transfer/values/keep-ignored.ts';
+import { createPatchExtension } from '#core/transfer/values/patch-writes.ts';
 import type { ValueComparer } from '#core/transfer/values/ports.ts';
-import { createPatchComparer } from '#core/transfer/values/value-comparers.ts';
+import { createChangeComparer, createPatchComparer } from '#core/transfer/values/value-comparers.ts';
+import type { WriteExtension } from '#core/transfer/write/extensions.ts';
 import { loadSecretPathTest } from '../../lenses/node/secret-paths.ts';
-import type { TransferOperationAndOperands } from './parsed-command.ts';
+import type { MirrorTask, SubtreeOrExportFileArgument, TransferOperationAndOperands } from './parsed-command.ts';
+
+const listRoots = (sides: readonly SubtreeOrExportFileArgument[]): string[] =>
+  sides.flatMap((side) => (side.kind === 'live' ? [side.path] : []));
 
 export async function loadPatchComparer(
   { a, b, patch, ignoredFields = [] }: Extract<TransferOperationAndOperands, { verb: 'diff' }>,
   dataDirectory: string,
 ): Promise<ValueComparer> {
-  const roots = [a, b].flatMap((side) => (side.kind === 'live' ? [side.path] : []));
   return createPatchComparer({
     patch: patch === true,
-    ignoredFields: addRelativeZnodes(ignoredFields, roots),
+    ignoredFields: addRelativeZnodes(ignoredFields, listRoots([a, b])),
     isSecretPath: await loadSecretPathTest(dataDirectory),
   });
+}
+
+export const loadChangeComparer = async (dataDirectory: string): Promise<ValueComparer> =>
+  createChangeComparer(await loadSecretPathTest(dataDirectory));
+
+export async function loadValueExtensions(
+  { from, to, patch, ignoredFields }: MirrorTask,
+  plan: SavedPlan | undefined,
+  dataDirectory: string,
+): Promise<WriteExtension[]> {
+  const isSecretPath = await loadSecretPathTest(dataDirectory);
+  return [
+    ...(ignoredFields ? [createIgnoredFieldsExtension(addRelativeZnodes(ignoredFields, listRoots([from, to])))] : []),
+    ...(plan ? [new PlanFollower(plan, isSecretPath)] : []),
+    ...(patch ? [createPatchExtension(createChangeComparer(isSecretPath))] : []),
+  ];
 }

@@ -30,11 +30,15 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly counters?: true;
   readonly patch?: true;
   readonly ignoreField?: readonly IgnoredField[];
+  readonly savePlan?: string;
+  readonly plan?: string;
   readonly strict?: boolean;
   readonly yes?: true;
   readonly dryRun?: true;
   /** False if `--no-acl` is given. */
-  readonly acl: boolean;
+  readonly acl?: boolean;
+  /** The value of `--acl`. */
+  readonly newAcl?: string;
   readonly inheritAcl?: true;
   readonly ephemerals?: true;
   readonly rate?: number;

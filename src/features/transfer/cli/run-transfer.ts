@@ -27,7 +27,7 @@ import { confirmFilteredDeletion } from './filtered-delete.ts';
 import { listCounterWarnings } from './format-counters.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import { chooseExitCode, countIncompleteNodes, hasStoppedOnConflict, type IncompleteNodeCounts } from './exit-code.ts';
-import { formatHazardList, toHazardJson } from './hazard-list.ts';
+import { formatHazardList, formatPlanMismatch, toHazardJson } from './hazard-list.ts';
 import { createHazardPrompt } from './hazard-prompt.ts';
 import { listenForTerminationSignals } from './interruption.ts';
 import { openJobFolderOrWarn, type TransferJobFolder } from './job-folder.ts';
@@ -104,7 +104,10 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
         nowMs: nodeJsClock.wallMs(),
         zoneMinutes: getUtcOffsetMinutes(),
       });
-    const sides = await openTransferSourceAndTarget({ ...options, command: await inferConfigFormats(command) });
+    const sides = await openTransferSourceAndTarget({
+      ...options,
+      command: await readPlan(await inferConfigFormats(command)),
+    });
     try {
       return await runWithSides(sides, { ...options, command: sides.command });
     } finally {
@@ -115,6 +118,12 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
     reportRefusal(error, options);
     return EXIT_USAGE;
   }
+}
+
+async function readPlan(command: TransferCommand): Promise<TransferCommand> {
+  const { task } = command;
+  if (!('plan' in task) || task.plan === undefined) return command;
+  return { ...command, ...(await (await import('./saved-plans.ts')).addSavedPlan(task, task.plan)) };
 }
 
 function reportRefusal(error: UsageError, { command, reportError, stdout, stderr }: RunOptions): void {
@@ -238,7 +247,8 @@ function printWarningsAndFailure(
   for (const text of describeUnprovedResult(task, jobResult)) stderr(`zooscope: ${text}\n`);
   if (hazards.length > 0 && listsItems)
     stderr(formatHazardList(settings.dryRun ? 'a script would be refused' : `the ${task.verb} was refused`, hazards));
-  if (failure !== null && state === 'stopped' && !(failure instanceof HazardRefusal))
+  if (failure?.code === 'PlanMismatch') stderr(formatPlanMismatch(failure));
+  else if (failure !== null && state === 'stopped' && !(failure instanceof HazardRefusal))
     stderr(`zooscope: ${toSingleLine(failure.message)}${formatConflictAdvice(command, jobResult, hasArchive)}\n`);
 }
 
@@ -274,6 +284,10 @@ async function runJob(
 
   if (!settings.quiet && !importsMissingFile(task))
     for (const notice of listWarningsBeforeTransferWrites(command)) stderr(`zooscope: ${notice}\n`);
+  if (jobSpec.kind === 'write' && 'savePlan' in task && task.savePlan !== undefined)
+    return (await import('./saved-plans.ts')).savePlan(task.savePlan, task, options, (recorder) =>
+      executeJob(sides, options, { ...jobSpec, extensions: [...(jobSpec.extensions ?? []), recorder] }, null),
+    );
   if (jobSpec.kind !== 'deleteMatches' || task.verb !== 'delete' || task.yes || settings.dryRun)
     return executeJob(sides, options, jobSpec, folder);
   if (isResuming) {

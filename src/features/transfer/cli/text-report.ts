@@ -9,7 +9,7 @@ import type { HazardKind } from '#core/model/hazards.ts';
 import { getSkipRule } from '#core/model/skip-reasons.ts';
 import { countUncompared, formatWarningPaths, isUncomparedKind } from '#core/model/job-warnings.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
-import { formatPatch, type PatchLabels } from '#core/model/format-patch.ts';
+import { formatPatch, PATCH_LABELS } from '#core/model/format-patch.ts';
 import { failsComparison } from '#core/model/strict-comparison.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { JobResult, JobNodeResult } from '#core/transfer/api.ts';
@@ -57,13 +57,6 @@ const UNCOMPARED_REASONS: Partial<Record<HazardKind, string>> = {
 const ACTION_LABELS = { create: 'create', change: 'update', remove: 'delete' } as const;
 const DIFFERENCE_LABELS = { data: 'data', acl: 'acl', kind: 'create mode', counter: 'sequence counter' } as const;
 
-const PATCH_LABELS: PatchLabels = {
-  secret: 'a masked secret differs',
-  formatting: 'the formatting, comments, key order or encoding differ',
-  binary: 'binary data',
-  document: (number) => `document ${number}`,
-};
-
 const STEPWISE_REASONS: Readonly<Record<Exclude<Atomicity, 'atomic'>, string>> = {
   unplanned: 'a job into an empty target has no plan',
   resumed: 'the job was resumed',
@@ -91,7 +84,7 @@ export function createTextTransferReport(options: TextTransferReportOptions): Tr
         // The job's error names the conflict at which it stops.
         if (item.action === 'fail' && item.reason === 'exists') continue;
         const line = formatTransferItem(item, task, dryRun);
-        if (line !== null) write(`${line}\n`);
+        if (line !== null) write(`${[line, ...formatPatch(item, PATCH_LABELS)].join('\n')}\n`);
       }
     },
     end: (end, isResumable, archive = null, deleted) =>
@@ -171,8 +164,7 @@ export function formatTransferItem(
   const suffix = detail === '' ? '' : `  ${detail}`;
   if (task.verb === 'diff') {
     const label = { create: 'only in B', remove: 'only in A', change: 'differs' }[action];
-    const line = `${label.padEnd(9)}  ${name}${suffix}`;
-    return task.patch ? [line, ...formatPatch(item, PATCH_LABELS)].join('\n') : line;
+    return `${label.padEnd(9)}  ${name}${suffix}`;
   }
   const label = ACTION_LABELS[action].padEnd(7);
   if (!dryRun) return reason === null ? null : `${label}  ${name}  ${formatReason(reason, message)}`;

@@ -88,7 +88,7 @@ export class UndoJobResults implements UndoDetailsListener {
     const differences = (['data', 'acl'] as const).filter((each) =>
       [first, item].some((half) => half.differences.includes(each)),
     );
-    return [{ ...weightier, differences, dataLength: Math.max(first.dataLength, item.dataLength) }];
+    return [{ ...first, ...item, ...weightier, differences, dataLength: Math.max(first.dataLength, item.dataLength) }];
   }
 
   #count(item: JobNodeResult): JobNodeResult {

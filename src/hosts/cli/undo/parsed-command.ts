@@ -7,6 +7,7 @@ export type UndoFlags = Readonly<
   Partial<
     Record<
       | 'dryRun'
+      | 'patch'
       | 'yes'
       | 'json'
       | 'overwrite'

@@ -29,6 +29,7 @@ export const undoCli: CliCommandRegistration<ParsedUndoCommand> = {
       .description('revert an earlier change, or list the history')
       .argument('[id]', 'the ID that the command printed (default: only list the changes)')
       .option('--dry-run', 'preview the result without writing anything')
+      .option('--patch', 'with --dry-run, print the changed settings or lines, with secrets masked')
       .addOption(createYesOption())
       .option('--overwrite', "also revert the znodes that have changed since, which discards other clients' changes")
       .option('--partial', 'undo a part of a transaction if the rest has changed since')
@@ -58,6 +59,7 @@ export const undoCli: CliCommandRegistration<ParsedUndoCommand> = {
       // A script whose variable is empty must not take the list for a successful undo.
       if (id === undefined && options.yes === true)
         throw new InvalidArgumentError('--yes needs the ID of a change. Run "zooscope undo" to list the changes');
+      if (options.patch && !options.dryRun) throw new InvalidArgumentError('--patch requires --dry-run');
 
       const auth =
         options.auth === undefined ? readAuthFromEnv(env, 'ZOOSCOPE_AUTH') : parseAuthArguments(options.auth);

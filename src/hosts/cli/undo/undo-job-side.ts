@@ -79,6 +79,9 @@ interface EndedPass {
 
 const nowMs = (): number => nodeJsClock.monotonicMs();
 
+const loadComparer = async (dataDirectory: string) =>
+  (await import('#features/transfer/cli/patch-comparer.ts')).loadChangeComparer(dataDirectory);
+
 export class SideUndo {
   readonly #undo: JobUndo;
   readonly #operation: HistoryOperation;
@@ -273,7 +276,8 @@ export class SideUndo {
     } as const;
     if (dryRun) {
       const deps = { ...listeners, clock: nodeJsClock, tools };
-      return toJournaledJob(createUndoDryRun({ ...request, journal, operationId, path }, deps), null);
+      const compareValues = command.patch ? await loadComparer(this.#undo.deps.dataDirectory) : undefined;
+      return toJournaledJob(createUndoDryRun({ ...request, journal, operationId, path, compareValues }, deps), null);
     }
 
     const origin = { ensemble, profileId, ...(target && { target }), ...(jobId !== undefined && { jobId }) };

@@ -120,6 +120,7 @@ function toConsoleCommand(
   const flags = Object.entries({
     '--overwrite': command.overwrite,
     '--partial': command.partial,
+    '--patch': command.patch,
     '--confirm-target': command.confirmTarget,
     '--accept-acl': command.acceptAcl,
     '--accept-table-version': command.acceptTableVersion,

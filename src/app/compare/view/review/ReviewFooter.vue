@@ -12,6 +12,7 @@ import TypedConfirmation from '#app/shared/view/components/base/TypedConfirmatio
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { DifferenceRows } from '../use-difference-rows.ts';
 import { formatApplyLabel, isUndoable, type ReviewKind } from './review-text.ts';
+import PlanMenu from './PlanMenu.vue';
 import ReviewNotes from './ReviewNotes.vue';
 import SelectionNotes from './SelectionNotes.vue';
 import type { ReviewApply } from './use-review-apply.ts';
@@ -25,10 +26,12 @@ const { kind, preview, list, applying } = defineProps<{
   list: DifferenceRows;
   planning: SelectionPlan;
   applying: ReviewApply;
+  opensPlans?: boolean;
 }>();
 const emit = defineEmits<{ change: [work: ReviewableJobSpec]; refresh: [] }>();
 const { t, count } = useText();
 const { rows, typedName, confirmation, readOnlySide, unlock, counts, busy, deletion, isConfirming } = applying;
+const { savedPlan, isPartialPlan, failure } = applying;
 
 const label = computed(() => {
   const hidden = list.hiddenCount.value;
@@ -58,6 +61,11 @@ const massDeletionText = computed(() => {
           @change="emit('change', $event)"
           @refresh="emit('refresh')"
         />
+        <NoticeBar
+          v-if="savedPlan && preview.job.state === 'done'"
+          :severity="isPartialPlan ? 'warning' : 'info'"
+          :text="t(isPartialPlan ? 'jobReview.plan.partial' : 'jobReview.plan.matches', { name: savedPlan.name })"
+        />
         <NoticeBar v-if="unlock" :text="unlock.note" />
         <NoticeBar v-if="applying.isPartialMove.value" severity="warning" :text="t('jobReview.partialMove')" />
       </template>
@@ -82,6 +90,14 @@ const massDeletionText = computed(() => {
         <slot v-else name="hint" />
       </p>
       <div class="hstack wrap push-end">
+        <PlanMenu
+          v-if="kind !== 'move'"
+          :preview="preview"
+          :applying="applying"
+          :can-open="opensPlans"
+          @finished="failure = $event"
+          @change="emit('change', $event)"
+        />
         <slot name="buttons" />
         <AllowWritesButton v-if="readOnlySide" :connection-id="readOnlySide.connectionId" />
         <Button

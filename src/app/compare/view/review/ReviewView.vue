@@ -187,6 +187,7 @@ function goBack(): void {
             :list="list"
             :planning="planning"
             :applying="applying"
+            opens-plans
             @change="change"
             @refresh="state.refresh"
           >

@@ -70,11 +70,17 @@ export interface EarlierReview {
 }
 
 /** Returns the rows that start selected. A row that the user has already seen keeps its state. */
-export function preselectRows(rows: readonly ReviewRow[], earlier: EarlierReview | null = null): Set<string> {
+export function preselectRows(
+  rows: readonly ReviewRow[],
+  earlier: EarlierReview | null = null,
+  includesDeletions = false,
+): Set<string> {
   const tokens = new Map(earlier?.rows.map(({ path, review }) => [path, review?.token]));
   const isRisky = createRiskTest(rows);
   const isSafeDefault = (row: ReviewRow): boolean =>
-    isSelectable(row) && (row.action !== 'remove' || row.warnings?.includes('leftoverItem') === true) && !isRisky(row);
+    isSelectable(row) &&
+    (row.action !== 'remove' || includesDeletions || row.warnings?.includes('leftoverItem') === true) &&
+    !isRisky(row);
   const starts = (row: ReviewRow): boolean =>
     earlier !== null && isSelectable(row) && tokens.get(row.path) === row.review?.token
       ? earlier.selected.has(row.path)

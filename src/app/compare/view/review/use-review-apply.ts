@@ -117,12 +117,14 @@ function useSelectionSummary({ request, preview, selected }: PreviewState) {
     const writes = rows.value.length - deletions + unlistedCreates.value + identical;
     return { writes, deletions, counters: (job?.counters?.advanced ?? 0) + (job?.counters?.versions ?? 0) };
   });
-  /** A move deletes its source only if the copy is complete. */
-  const isPartialMove = computed(
-    () =>
-      isMove.value && preview.value?.rows.some((row) => isSelectable(row) && !selected.value.has(row.path)) === true,
+  const hasUnselected = computed(
+    () => preview.value?.rows.some((row) => isSelectable(row) && !selected.value.has(row.path)) === true,
   );
-  return { rows, settings, obstacle, counts, isPartialMove };
+  /** A move deletes its source only if the copy is complete. */
+  const isPartialMove = computed(() => isMove.value && hasUnselected.value);
+  const savedPlan = computed(() => (preview.value?.work.kind === 'write' ? preview.value.work.plan : undefined));
+  const isPartialPlan = computed(() => savedPlan.value !== undefined && hasUnselected.value);
+  return { rows, settings, obstacle, counts, isPartialMove, savedPlan, isPartialPlan };
 }
 
 export type ReviewApply = ReturnType<typeof useReviewApply>;
@@ -137,8 +139,9 @@ export function useReviewApply(state: PreviewState) {
   const hasWork = computed(
     () => state.preview.value?.job.state === 'done' && Object.values(summary.counts.value).some((n) => n > 0),
   );
+  const isPlanned = computed(() => hasWork.value && state.isReady());
   const canApply = computed(
-    () => hasWork.value && state.isReady() && consent.isGiven.value && !summary.isPartialMove.value,
+    () => isPlanned.value && consent.isGiven.value && !summary.isPartialMove.value && !summary.isPartialPlan.value,
   );
 
   let isOpen = true;
@@ -183,5 +186,5 @@ export function useReviewApply(state: PreviewState) {
     });
   }
 
-  return { ...consent, ...summary, hasWork, canApply, busy, failure, deletion, isConfirming, apply };
+  return { ...consent, ...summary, hasWork, isPlanned, canApply, busy, failure, deletion, isConfirming, apply };
 }

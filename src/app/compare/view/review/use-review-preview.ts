@@ -24,14 +24,17 @@ export interface ReviewListing extends FinishedPreview {
 const ignoreMarks = (row: ReviewRow): ReviewRow =>
   row.review?.values?.marked ? { ...row, warnings: row.warnings?.filter((kind) => kind !== 'changesMarked') } : row;
 
+const getPlanId = (work: ReviewableJobSpec): string | undefined =>
+  work.kind === 'write' ? work.plan?.planId : undefined;
+
 function useListing(getWork: () => ReviewableJobSpec) {
   const listing = shallowRef<ReviewListing | null>(null);
   const sides = computed(() => describeReviewSides(getWork()));
   const list = useDifferenceRows({
     items: () => listing.value?.shownRows ?? [],
     sides: () => sides.value,
-    // A move deletes its source, so it must copy all of it.
-    keepsZnodesWhole: () => getWork().kind === 'move',
+    // A move deletes its source, so it must copy all of it. A plan has already chosen its settings.
+    keepsZnodesWhole: () => getWork().kind === 'move' || getPlanId(getWork()) !== undefined,
   });
   /** The IDs of the rows that were ever cleared. */
   const cleared = new Set<string>();
@@ -43,15 +46,21 @@ function useListing(getWork: () => ReviewableJobSpec) {
   }
 
   function show(next: FinishedPreview): void {
-    const last = listing.value;
+    const planId = getPlanId(next.work);
+    // What the user has cleared does not carry over to a plan or from one.
+    const last = listing.value && getPlanId(listing.value.work) === planId ? listing.value : null;
+    if (last === null) cleared.clear();
     const isRefresh = last?.work === next.work && last.job.state === 'done';
     const earlier = last && { rows: last.rows, selected: new Set(list.selected.value.keys()), cleared, isRefresh };
-    const paths = preselectRows(next.rows.map(ignoreMarks), earlier);
+    const paths =
+      planId === undefined
+        ? preselectRows(next.rows.map(ignoreMarks), earlier)
+        : preselectRows(next.rows, earlier, true);
 
     const altered = last ? findChangedRows(next.rows, last.rows) : new Set<string>();
     const own = [...list.selected.value.values()]
       .flat()
-      .filter(({ id, path }) => list.ticks.value.own.has(id) && !altered.has(path));
+      .filter(({ id, path }) => last !== null && list.ticks.value.own.has(id) && !altered.has(path));
     const changed = new Set(isRefresh ? [...last.changed, ...altered] : []);
     for (const path of changed) cleared.add(path);
 

@@ -108,6 +108,14 @@ const setRate = async (jobId: string, nodesPerSecondMax: number | null): Promise
 const suggestFile = async (connectionId: string, path: string): Promise<string> =>
   (await getBackend().call('files.suggestName', { connectionId, path })).file;
 
+/** Returns the plan file of a review's selected rows. */
+const formatPlan = async (
+  work: Extract<TransferJobSpec, { kind: 'write' }>,
+  rows: ReviewSelection['rows'],
+): Promise<string> => (await getBackend().call('jobs.formatPlan', { work, rows })).text;
+
+const openPlan = (name: string, text: string) => getBackend().call('jobs.openPlan', { name, text });
+
 /**
  * Lists the files in the export folder.
  *
@@ -248,6 +256,8 @@ export const useJobsStore = defineStore('jobs', () => {
     suggestFile,
     files,
     fileInfo,
+    formatPlan,
+    openPlan,
     chooseFile,
     upload: uploadFile,
     download: downloadFile,

@@ -235,6 +235,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
     'The data of {path} is one line of several pairs, so the end of {field} is uncertain. Use "get" or "edit" on the whole value.',
   fieldMisread:
     'YAML would read this value as another number or as a boolean, so {field} in {path} was not changed. To store a number, write it in decimal without leading zeros. To store a text, add --string.',
+  aclNeedsParents: '--acl requires -p, and applies only to new znodes. To change an ACL, use "setAcl".',
   stringNeedsField: '--string requires --field.',
   fieldDataTooLarge: 'The data of {path} is too large for --field. Use "get" and "set -v" on the whole value.',
   fieldMissing: 'The data of {path} has no field {field}. Use "get" without --field to view it.',

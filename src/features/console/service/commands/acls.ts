@@ -85,6 +85,10 @@ export async function parseAclArgument(call: CommandInvocation, text: string): P
   return acl.map(dropAuthId);
 }
 
+/** Returns the ACL that `--acl` states for new znodes, if any. */
+export const parseAclFlag = async (call: CommandInvocation): Promise<Acl[] | undefined> =>
+  call.args.has('--acl') ? parseAclArgument(call, call.args.text('--acl')) : undefined;
+
 async function getAcl(call: CommandInvocation): Promise<void> {
   const { args } = call;
   const root = call.path();

@@ -9,6 +9,6 @@ export const BASIC_COMMAND_USAGES = {
   stat: '[-w] [path]',
   tree: '[path] [max_depth]',
   create: '[-s] [-e] [-c] [-t ttl] [-p] [-b] [--acl acl] path [data] [acl]',
-  set: '[-s] [-v version] [-b] [-p] [--encode] [--field key] [--string] [--format name] [--strict] [--no-check-syntax] [--accept-empty] path data',
+  set: '[-s] [-v version] [-b] [-p] [--acl acl] [--encode] [--field key] [--string] [--format name] [--strict] [--no-check-syntax] [--accept-empty] path data',
   tail: '[-n events] [path]',
 } as const;

@@ -1,8 +1,10 @@
-/** Implements the options `--patch` and `--ignore-field` of `diff`. */
+/** Implements the options `--patch` and `--ignore-field` of `diff`, and `--patch` of `undo`. */
 
+import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatPatch } from '#core/model/format-patch.ts';
 import { addRelativeZnodes, parseIgnoredField } from '#core/model/ignored-fields.ts';
 import type { ValueDetails } from '#core/model/value-details.ts';
+import type { JobNodeResult } from '#core/transfer/api.ts';
 import type { ValueComparer } from '#core/transfer/values/ports.ts';
 import { createUsageError } from '../console-error.ts';
 import type { CommandInvocation } from '../invocation.ts';
@@ -37,4 +39,15 @@ export function printPatch(call: CommandInvocation, details: ValueDetails): void
     document: (number) => call.text('patchDocument', { number }),
   });
   for (const line of lines) call.printResult(line, null);
+}
+
+const WRITE_SIGNS: Partial<Record<JobNodeResult['action'], string>> = { create: '+', change: '~', remove: '-' };
+
+/** Prints a planned write with its changed settings. */
+export function printWritePatch(call: CommandInvocation, path: string, item: JobNodeResult): void {
+  const sign = WRITE_SIGNS[item.action];
+  if (sign === undefined) return;
+
+  call.printResult(`${sign} ${escapeForDisplay(path)}`, { ...item, path });
+  printPatch(call, item);
 }

@@ -8,7 +8,6 @@ import { EMPTY_BYTES } from '#core/base/bytes.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { znodeExists } from '#core/client/znode-existence.ts';
 import { createGlobPattern, decodeUnicodeEscapesInGlob } from '#core/filter/text-pattern.ts';
-import { CreateMode } from '#core/model/create-mode.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
@@ -49,7 +48,8 @@ import {
 } from '../writing/subtree-jobs.ts';
 import { printUndoHint } from '../writing/undo-stack.ts';
 import { loadComparer, printPatch } from './diff-values.ts';
-import { createSingleNode, setValueOrCreateZnode } from './writing.ts';
+import { parseAclFlag } from './acls.ts';
+import { createSingleNode, describeNewZnode, setValueOrCreateZnode } from './writing.ts';
 import { decideSaving } from '../writing/saving-choice.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 
@@ -214,7 +214,7 @@ async function copyValue(
     throw createUsageError('oneValueInFile');
   const data = await machine.readFile(from.file, call.session.source.juteMaxBuffer);
   if (overwrite) return setValueOrCreateZnode(call, to.path, data);
-  return createSingleNode(call, { path: to.path, data, mode: CreateMode.PERSISTENT, acl: null }, true);
+  return createSingleNode(call, await describeNewZnode(call, to.path, data), true);
 }
 
 /** These flags mean the same as in `zooscope import`. */
@@ -253,6 +253,7 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
       session: to.session,
       weight: recursive && !args.isEnabled('skip_prompt') ? 'many' : 'one',
       nodesMax: args.integer(0, 'max_items'),
+      newAcl: await parseAclFlag(call),
       ...parseCopyFlags(call),
     });
   }
@@ -339,7 +340,7 @@ const createTwoLocationCommand =
   (call: CommandInvocation): Promise<void> =>
     withLocations(call, (from, to) => work(call, from, to));
 
-const COPY_FLAGS = `${formatHazardFlags('import')} [--inherit-acl] ${COUNTER_FLAGS} [--skip-ignored] [--no-skip-ignored] [--no-consistent]`;
+const COPY_FLAGS = `${formatHazardFlags('import')} [--inherit-acl] [--acl acl] ${COUNTER_FLAGS} [--skip-ignored] [--no-skip-ignored] [--no-consistent]`;
 
 export const subtreeCommands: ConsoleCommandGroup = {
   deleteall: {

@@ -23,7 +23,8 @@ async function parseOperation(subcommand: CommandInvocation): Promise<ParsedOper
   if (
     !['create', 'set', 'zero', 'delete', 'rm', 'check'].includes(name) ||
     args.isEnabled('-p', 'recursive', '--encode', '--strict', '--string') ||
-    args.has('--format', '--field')
+    args.has('--format', '--field') ||
+    (name === 'set' && args.has('--acl'))
   )
     throw createUsageError('notInTxn');
   if (name === 'create') {

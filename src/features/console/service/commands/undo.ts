@@ -4,6 +4,7 @@
  */
 
 import type { HistoryOperation, UndoPreview } from '#app/history/contract/history.ts';
+import { onCancel } from '#core/base/signal.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { findCommonAncestor } from '#core/model/znode-path.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
@@ -25,6 +26,7 @@ import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { UndoSideDeps } from '../ports.ts';
 import type { ConsoleUndoRecord } from '../shell-state.ts';
 import { isConsoleTextKey } from '../texts/texts.ts';
+import { loadComparer, printWritePatch } from './diff-values.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
 import {
   deleteAndReportNodes,
@@ -255,6 +257,46 @@ async function checkTarget(call: CommandInvocation, { target }: HistoryOperation
   call.warn('undoUnprovenTarget', { reason: mismatch.text });
 }
 
+/** Prints the settings that the undo would change. */
+async function printUndoPatch(
+  call: CommandInvocation,
+  operation: HistoryOperation,
+  { acceptsAcl }: AnnouncedUndo,
+  { moves, earlierSide }: UndoSideDeps,
+): Promise<void> {
+  const { journal, clock, tools } = call.host;
+  const path = findCommonRootOfOperation(operation);
+  const request = {
+    journal,
+    operationId: operation.operationId,
+    path,
+    moves,
+    earlierSide,
+    acceptsAcl,
+    indexes: null,
+    conflicts: getConflictChoice(call),
+    keepCounters: parseKeepCounters(call),
+    acceptsTableVersions: true,
+    source: toLiveSubtreeRef(call, path).source,
+    compareValues: await loadComparer(call, []),
+  };
+  const onItems = (items: readonly JobNodeResult[]): void => {
+    for (const item of items)
+      printWritePatch(call, item.path.startsWith('/') ? item.path : toAbsolutePath(path, item.path), item);
+  };
+
+  const { createUndoDryRun } = await call.host.loadUndoEngine();
+  const job = createUndoDryRun(request, {
+    clock,
+    tools,
+    onItems,
+    onProgress: ({ nodes }) => call.reportProgress(nodes),
+  });
+  const { failure } = await job.run().finally(onCancel(call.signal, () => job.cancel()));
+  throwIfCancelled(call.signal);
+  if (failure !== null) throw addCounterFlagHint(failure);
+}
+
 function printSkipped(call: CommandInvocation, preview: UndoPreview | null): void {
   for (const { path, reason } of preview?.items.filter(isSkippedItem) ?? [])
     call.note('willNotRestore', { path, reason: explainReason(call, { reason, message: null }) });
@@ -333,6 +375,7 @@ async function undoWrite(
   if (operation !== null) await checkTarget(call, operation);
 
   const announced = await announceUndo(call, operation, side);
+  if (operation !== null && call.args.isEnabled('--patch')) await printUndoPatch(call, operation, announced, side);
   const isArchived = operation?.archive !== undefined;
   const nodes = (isArchived ? announced.preview?.total : operation?.nodes) ?? write.created.length;
   if (operation !== null && announced.preview !== null) failIncompleteDryRun(call, operation, announced.preview);
@@ -348,7 +391,7 @@ async function undoWrite(
 
 export const undoConsoleCommands: ConsoleCommandGroup = {
   undo: {
-    usage: `[--list] [--overwrite] [--partial] [--accept-acl] [--accept-table-version] ${COUNTER_FLAGS} [--confirm-target] [id|path]`,
+    usage: `[--list] [--patch] [--overwrite] [--partial] [--accept-acl] [--accept-table-version] ${COUNTER_FLAGS} [--confirm-target] [id|path]`,
     run: undo,
   },
 };

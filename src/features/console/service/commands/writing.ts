@@ -10,6 +10,7 @@ import { UnsupportedError } from '#core/model/capabilities.ts';
 import { CreateMode, isSequentialMode } from '#core/model/create-mode.ts';
 import { UsageError, ZooError, isKeeperError } from '#core/model/errors.ts';
 import { findAclRisksForMissingParents, inheritAcl, letsEveryoneDelete } from '#core/model/inherited-acl.ts';
+import { getPublicPerms, getPublicPermsLimit } from '#core/model/public-access.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { haveLineEndingsChanged, removeEditorAddedLineEnding } from '#core/values/editable-text.ts';
 import { decodeTextFile, readByteOrderMark } from '#core/values/text-file.ts';
@@ -32,8 +33,9 @@ import {
 import { setsFromPipe } from '../writing/empty-input.ts';
 import { reviewNewValue, type DecodedWrite } from '../writing/review-value.ts';
 import { deleteSingleNode, setNodeValue } from '../writing/single-node.ts';
+import { printWarnings } from '../writing/subtree-jobs.ts';
 import { getUndoIdField, toConsoleWriteSession, pushUndoEntry } from '../writing/undo-stack.ts';
-import { parseAclArgument } from './acls.ts';
+import { parseAclArgument, parseAclFlag } from './acls.ts';
 import { BASIC_COMMAND_USAGES } from './basic-usages.ts';
 import { setField } from './fields.ts';
 import { getConsoleIdentities } from '../writing/recorded-writes.ts';
@@ -99,6 +101,8 @@ export interface ParsedCreateArguments {
   readonly mode: CreateMode;
   /** Null if the user gave no ACL. */
   readonly acl: readonly Acl[] | null;
+  /** Whether missing parents get that ACL too, if the one that they would inherit is hidden. */
+  readonly sharesAcl?: boolean;
   readonly ttlMs?: bigint;
 }
 
@@ -136,14 +140,18 @@ export async function parseCreateArguments(call: CommandInvocation): Promise<Par
  */
 async function chooseAcls(
   call: CommandInvocation,
-  { path, acl: statedAcl }: ParsedCreateArguments,
+  { path, acl: statedAcl, sharesAcl }: ParsedCreateArguments,
   ancestor: NearestAncestor,
 ): Promise<NodeAndParentAcls> {
   const acl = statedAcl ?? chooseDefaultAcl(call, path, ancestor);
+  const opensAncestor = (getPublicPerms(acl) & ~getPublicPermsLimit(ancestor.acl)) !== 0;
+  if (sharesAcl === true && opensAncestor) printWarnings(call, [{ kind: 'opensParent', count: 1, paths: [path] }]);
   if (ancestor.missing.length === 0) return { acl, parentAcl: acl };
 
   const identities = getConsoleIdentities(call).own;
   const inherited = inheritAcl(ancestor.acl, identities);
+  if (inherited.kind !== 'known' && sharesAcl === true) return { acl, parentAcl: acl };
+
   const parentAcl = inherited.kind === 'known' ? inherited.acl : inherited.fallback;
   const parent = escapeForDisplay(ancestor.path);
   if (parentAcl === null) throw createCommandError('parentAclUnknown', { path, parent });
@@ -263,9 +271,20 @@ export async function setValueOrCreateZnode(
   data: Uint8Array | null,
   decoded?: DecodedWrite,
 ): Promise<void> {
+  const node = await describeNewZnode(call, path, data);
   if (await znodeExists(call.client, path, call.readOptions))
     return setNodeValue(call, path, data, readVersionArgument(call), 'one', decoded);
-  return createSingleNode(call, { path, data, mode: CreateMode.PERSISTENT, acl: null }, true, decoded);
+  return createSingleNode(call, node, true, decoded);
+}
+
+/** Describes the znode that `set -p` or `cp` creates. */
+export async function describeNewZnode(
+  call: CommandInvocation,
+  path: string,
+  data: Uint8Array | null,
+): Promise<ParsedCreateArguments> {
+  const acl = (await parseAclFlag(call)) ?? null;
+  return { path, data, mode: CreateMode.PERSISTENT, acl, sharesAcl: acl !== null };
 }
 
 /** Encodes new text with the same layers (compression, base64, character encoding) as the stored value. */
@@ -283,6 +302,7 @@ async function set(call: CommandInvocation): Promise<void> {
   let data = await readValueArgument(call);
   if (call.args.isEnabled('--strict') && !call.args.has('--format')) throw createUsageError('strictNeedsFormat');
   if (call.args.isEnabled('--string') && !call.args.has('--field')) throw createUsageError('stringNeedsField');
+  if (call.args.has('--acl') && !call.args.isEnabled('-p')) throw createUsageError('aclNeedsParents');
   if (call.args.has('--field'))
     return setField(call, path, decodeValueArgument(call, data), version, isValueFromTextFile(call));
 

@@ -20,6 +20,8 @@ const FLAGS = [...Object.keys(HAZARD_OPTIONS), '--no-skip-ignored', '--save-larg
 
 export const formatHazardFlags = (job: HazardJob): string =>
   listHazardOptions(job)
+    // The console's copies have no --ignore-field.
+    .filter((flag) => flag !== '--accept-ignored-fields')
     .map((flag) => `[${flag}]`)
     .join(' ');
 

@@ -230,6 +230,8 @@ interface ConfirmedJobOptions extends CopyFlags {
   readonly session?: ConsoleSession;
   readonly weight?: WriteRiskLevel;
   readonly nodesMax?: number | undefined;
+  /** The ACL of new znodes. Existing ones then keep theirs. */
+  readonly newAcl?: JobOptions['newAcl'];
 }
 
 interface SampledChange {
@@ -287,8 +289,13 @@ function describeJob(spec: ConfirmedJobOptions['work']) {
 
 /** Previews a job with a dry run, asks for confirmation, and then runs it. */
 export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJobOptions): Promise<void> {
-  const { work: spec, session = call.session, weight = 'many', nodesMax = 0, skipIgnored } = job;
-  const options = { acl: !job.inheritsAcls, skipIgnored, accepts: listFlagAcceptances(call) };
+  const { work: spec, session = call.session, weight = 'many', nodesMax = 0, skipIgnored, newAcl } = job;
+  const options = {
+    acl: !job.inheritsAcls && newAcl === undefined,
+    newAcl,
+    skipIgnored,
+    accepts: listFlagAcceptances(call),
+  };
   throwIfSessionReadOnly(session);
   const { path: root } = spec.kind === 'setAcl' ? spec.at : spec.to;
   // After a prompt, the job must overwrite and delete only what the user has seen.

@@ -21,6 +21,7 @@ export const compareMessages = {
   otherSource: 'Select another subtree or file…',
   swap: 'Swap sides',
   options: { acl: 'Compare ACLs', counters: 'Compare sequence counters', ephemerals: 'Include ephemeral znodes' },
+  copyWriteCommand: 'Copy as overwrite command',
   export: 'Export differences',
   withCount: '{label} ({n})',
   filter: 'Type of difference',

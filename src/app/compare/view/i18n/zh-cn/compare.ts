@@ -24,6 +24,7 @@ export const compareMessages: TranslationOf<typeof en.compareMessages> = {
   otherSource: '选择文件或其他子树…',
   swap: '交换两侧',
   options: { acl: '比较 ACL', counters: '比较顺序计数器', ephemerals: '包含临时节点' },
+  copyWriteCommand: '复制为覆盖命令',
   export: '导出差异',
   withCount: '{label}（{n}）',
   filter: '差异类型',

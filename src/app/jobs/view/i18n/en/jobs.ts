@@ -159,6 +159,7 @@ export const jobsMessages = {
     writesFailed: 'not deleted, because another write failed',
     settingsUnreadable: 'the values can no longer be compared by setting. Compare again',
     settingsUnwritable: 'these settings cannot be changed on their own. Edit the znode, or copy it whole',
+    notInPlan: 'not in the plan',
     notListed: 'not listed in the review, and it needs confirmation',
     vanished: 'deleted by another client',
     exists: 'already exists',

@@ -134,6 +134,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     writesFailed: '其他写入失败，因此未删除',
     settingsUnreadable: '这两个值已无法按配置项比较，请重新比较',
     settingsUnwritable: '无法单独修改这些配置项，请编辑该节点或复制整个节点',
+    notInPlan: '不在计划中',
     notListed: '未在检查列表中列出，且需要确认',
     vanished: '已被其他客户端删除',
     exists: '已存在',

@@ -81,6 +81,7 @@ const WRITE_RULES: FieldRules<JobSpec<'write'>> = {
   selectsAll: FORMATTED,
   unselected: MUST_BE_UNSET,
   parts: MUST_BE_UNSET,
+  plan: MUST_BE_UNSET,
 };
 
 const MOVE_RULES: FieldRules<JobSpec<'move'>> = {

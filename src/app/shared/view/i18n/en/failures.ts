@@ -84,6 +84,8 @@ export const errorMessages = {
   Exists: 'A znode already exists with different data or a different ACL',
   TooManyCounterSteps: 'Choose whether to keep the sequence counters',
   CountersNotKept: 'Some sequence counters could not be advanced',
+  PlanMismatch: 'The plan cannot be applied',
+  BadPlan: 'The plan cannot be used',
   NothingWritten: 'Nothing was written',
   MoveIncomplete: 'Some znodes cannot be moved to the target',
   TooManyJobs: 'Too many jobs are running',

@@ -87,6 +87,8 @@ export const errorMessages: TranslationOf<typeof enError> = {
   Exists: '节点已存在，且数据或 ACL 不同',
   TooManyCounterSteps: '请选择是否保留顺序计数器',
   CountersNotKept: '部分顺序计数器未能推进',
+  PlanMismatch: '无法应用该计划',
+  BadPlan: '无法使用该计划',
   NothingWritten: '未写入任何内容',
   MoveIncomplete: '部分节点无法移动到目标位置',
   TooManyJobs: '正在运行的任务过多',

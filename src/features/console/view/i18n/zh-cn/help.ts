@@ -34,7 +34,7 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'help.create':
       '创建节点。使用“@文件”可从文件读取数据，使用“@-”可从标准输入读取。\n  -s  创建顺序节点\n  -e  创建临时节点\n  -c  创建容器节点\n  -t  设置 TTL（毫秒数，或带单位，如 30s、1h）\n  -p  自动创建父节点（其 ACL 不会比最近一级现有祖先节点的 ACL 更宽松）\n  -b  数据为 Base64 编码\n  --acl  设置此 ACL，例如 world:anyone:r,auth::cdrwa（默认继承受保护父节点的 ACL，否则为 world:anyone:cdrwa）',
     'help.set':
-      '设置节点数据。使用“@文件”可从文件读取数据，使用“@-”可从标准输入读取。\n  -v        仅当版本匹配时写入\n  -s        输出 Stat\n  -b        数据为 Base64 编码\n  -p        节点或父节点不存在时自动创建\n  --encode  沿用现有数据的压缩和编码方式\n  --field   仅替换 JSON、YAML 或 properties 中的此字段，例如 db.host\n  --string  与 --field 一起使用，即使数据看起来像数字或布尔值，也存为字符串\n  --format  用此自定义格式编码数据\n  --strict  与 --format 一起使用，无法解码现有数据时不写入，即使指定了 --yes\n  --no-check-syntax  即使数据会使有效的值出现语法错误或重复的键，也照常写入\n  --accept-empty  即使 @- 为空而节点有数据，也照常写入',
+      '设置节点数据。使用“@文件”可从文件读取数据，使用“@-”可从标准输入读取。\n  -v        仅当版本匹配时写入\n  -s        输出 Stat\n  -b        数据为 Base64 编码\n  -p        节点或父节点不存在时自动创建\n  --acl     与 -p 一起使用，为新节点设置此 ACL，例如 world:anyone:r,auth::cdrw\n  --encode  沿用现有数据的压缩和编码方式\n  --field   仅替换 JSON、YAML 或 properties 中的此字段，例如 db.host\n  --string  与 --field 一起使用，即使数据看起来像数字或布尔值，也存为字符串\n  --format  用此自定义格式编码数据\n  --strict  与 --format 一起使用，无法解码现有数据时不写入，即使指定了 --yes\n  --no-check-syntax  即使数据会使有效的值出现语法错误或重复的键，也照常写入\n  --accept-empty  即使 @- 为空而节点有数据，也照常写入',
     'help.zero': '将节点数据设为 null。',
     'help.fill': '将指定字符重复若干次后写入节点。',
     'help.edit': '使用 $VISUAL 或 $EDITOR 编辑解码后的节点数据，如有修改则写回。',
@@ -44,20 +44,21 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
       '通过一个 multi 请求原子执行多个操作。\n  --no-check-syntax  与 set 的同名选项相同\n示例：txn "check /a 3" "set /a x" "delete /b"',
     'help.check': '检查节点版本，不匹配时报错。',
     'help.undo':
-      '撤销当前控制台的上一次写操作，或指定 ID 的操作。\n  --list [路径]     列出操作及 ID\n  --overwrite       同时覆盖该操作之后发生的变更\n  --partial         尽可能撤销事务中的其余部分\n  --accept-acl      即使节点现在可被更多用户读取，也恢复私有值；或替代被隐藏的 ACL\n  --accept-table-version  即使 ClickHouse 表的版本号将不一致，也撤销覆盖\n  --confirm-target  即使该操作是在其他服务器上执行的，也在此处撤销\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
+      '撤销当前控制台的上一次写操作，或指定 ID 的操作。\n  --list [路径]     列出操作及 ID\n  --patch           先输出变化的配置项或行，敏感信息会被隐藏\n  --overwrite       同时覆盖该操作之后发生的变更\n  --partial         尽可能撤销事务中的其余部分\n  --accept-acl      即使节点现在可被更多用户读取，也恢复私有值；或替代被隐藏的 ACL\n  --accept-table-version  即使 ClickHouse 表的版本号将不一致，也撤销覆盖\n  --confirm-target  即使该操作是在其他服务器上执行的，也在此处撤销\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.deleteall':
       '预览后递归删除子树。\n  --name  仅删除名称匹配的子节点，例如 deleteall --name test-* /app\n  --save-large  同时保存大值，但读取它们可能使堆内存几乎耗尽的服务器崩溃\n  --no-archive  不保存撤销所需的数据，并同时删除无法保存的节点\n  -b      无实际作用，仅为兼容 zkCli',
     'option.--accept-acl': '即使会放宽访问权限、暴露私有值、写入替代 ACL，或删除节点并丢失其隐藏的 ACL，也照常执行',
     'option.--no-consistent': '即使子树在读取期间发生变化，也接受复制或导出的结果',
     'option.--keep-going': '部分节点无法写入时，仍写入其余节点，而不是全部不写',
     'option.--accept-table-version': '即使 ClickHouse 表的两个版本号会不一致，也照常覆盖',
+    'option.--accept-ignored-fields': '即使无法保留 --ignore-field 指定的配置项，也写入或删除节点',
     'option.--accept-placeholders': '用占位符 REDACTED 覆盖真实的敏感信息',
     'option.--accept-plain-text': '即使路径适用自定义格式，也以明文存储',
     'option.--no-check-syntax': '即使文件夹中的文件会使有效的值出现语法错误或重复的键，也照常写入',
     'help.cp':
-      '将节点从 src 复制到 dst。src 和 dst 可以是路径、zk://主机/路径、json://导出文件或 file://文件（单个节点的数据）。\n  -r  递归复制\n  -f  覆盖已有节点\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
+      '将节点从 src 复制到 dst。src 和 dst 可以是路径、zk://主机/路径、json://导出文件或 file://文件（单个节点的数据）。\n  -r  递归复制\n  -f  覆盖已有节点\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --acl  保留 dst 的 ACL，新节点使用此 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.mirror':
-      '预览后创建、覆盖和删除节点，使 dst 与 src 完全一致。\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
+      '预览后创建、覆盖和删除节点，使 dst 与 src 完全一致。\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --acl  保留 dst 的 ACL，新节点使用此 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.mv':
       '预览后将子树从 src 移动到 dst。\n  -f  覆盖已有节点\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.diff':

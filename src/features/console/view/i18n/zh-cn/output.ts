@@ -202,6 +202,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
       '{path} 的数据是包含多个键值对的一行，无法确定 {field} 在哪里结束。请使用“get”或“edit”处理整个值。',
     fieldMisread:
       'YAML 会将此值读成另一个数字或布尔值，因此未修改 {path} 中的 {field}。如要存为数字，请使用不带前导零的十进制写法。如要存为文本，请加上 --string。',
+    aclNeedsParents: '--acl 需要与 -p 一起使用，且只对新节点生效。如需修改 ACL，请使用“setAcl”。',
     stringNeedsField: '--string 需要与 --field 一起使用。',
     fieldDataTooLarge: '{path} 的数据过大，无法使用 --field。请使用“get”和“set -v”处理整个值。',
     fieldMissing: '{path} 的数据中没有字段 {field}。可使用不带 --field 的“get”查看。',

@@ -21,6 +21,7 @@ export const hazard: BackendTranslations<typeof hazardMessages> = {
     replacesPrivate: '{n} 个新节点的读取权限比来源中缺少的私有节点更宽松：{paths}。',
     needsAuth: '写入 {n} 个节点需要凭据：{paths}。',
     permissionUnknown: '无法检查创建 {n} 个节点的权限：{paths}。',
+    writesIgnoredField: '{n} 个节点中被忽略的配置项无法保持目标中的原样：{paths}。',
     changesMarked: '{n} 个节点中标记为“预期不同”的配置项可能会被修改：{paths}。',
     erasesData: '{n} 个节点的文件夹中没有 zknode.data，其数据会被清空：{paths}。',
     unmatchedExclusion: '{n} 条排除规则未匹配任何节点：{paths}。',
@@ -90,6 +91,7 @@ export const hazardLabel: BackendTranslations<typeof hazardLabels> = {
     replacesPrivate: '可能取代私有节点',
     needsAuth: '需要凭据',
     permissionUnknown: '未检查权限',
+    writesIgnoredField: '涉及被忽略的配置项',
     changesMarked: '涉及已标记的配置项',
     erasesData: '会清空数据',
     unmatchedExclusion: '未匹配任何节点',
@@ -141,7 +143,7 @@ export const hazardNextStep: BackendTranslations<typeof hazardAdvice> = {
   messages: {
     widensAccess: '请使用 --inherit-acl 保留目标的 ACL，或使用 --accept-acl 写入来源的 ACL。',
     opensParent: '请使用 --inherit-acl 让新节点继承父节点的 ACL，或使用 --accept-acl 开放这些节点。',
-    publishesValue: '请去掉 --inherit-acl 以复制其 ACL，或加上 --accept-acl 公开这些节点。',
+    publishesValue: '请去掉 --inherit-acl 和 --acl 以复制其 ACL，或加上 --accept-acl 公开这些节点。',
     substituteAcl: '请添加具有 ADMIN 权限的凭据，或使用 --accept-acl 接受替代 ACL。',
     widerThanParent: '使用 --inherit-acl 可让新节点继承父节点的 ACL。',
     strayFile: '请使用 --skip-ignored 跳过它们，或使用 --no-skip-ignored 上传它们。',
@@ -162,6 +164,8 @@ export const hazardNextStep: BackendTranslations<typeof hazardAdvice> = {
     formatsUnknown: '请运行“zooscope formats list”查看原因。',
     emptyInput: '请检查生成输入的程序，或使用 --accept-empty。',
     brokenSyntax: '请改正该值，或使用 --no-check-syntax。',
+    writesIgnoredField:
+      '请先在目标中设置它自己的值，或将 --ignore-field 限定到相应的节点，也可使用 --accept-ignored-fields。',
     backupGaps: '请复制备份中完整的子树，或使用 --keep-going 保留它可能缺少的节点。',
     incompleteBackup: '如果仍要恢复，请使用 --accept-incomplete。',
     sourceChanged: '请在来源空闲时复制，或导入它的导出文件，或使用 --no-consistent 接受这样的副本。',

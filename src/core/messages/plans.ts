@@ -1,0 +1,34 @@
+/** The texts of saved plans, which the window and the commands share. */
+
+import { defineMessages } from '../base/keyed-message.ts';
+
+export const planMessages = defineMessages('plan', {
+  invalid: '{file} is not a valid plan: {problem}. Save the plan again',
+  notPlan: '{file} is not a plan that Zooscope has saved',
+  truncated: '{file} is incomplete, because its last line is missing. Save the plan again',
+  tooLarge: 'a plan holds at most {znodes} znodes and {size} of text. Split the change into several plans',
+  notOpen: '{file} is no longer open. Open the plan again',
+  duplicate: 'it lists {path} twice',
+
+  otherTarget: 'the plan is for the target {planned}, and not for {now}',
+  otherSource: 'the plan is for the source {planned}, and not for {now}',
+  otherTargetEnsemble: 'the plan was saved for another target ensemble ({planned})',
+  otherSourceEnsemble: 'the plan was saved from another source ensemble ({planned})',
+  needsLiveSource: 'the plan copies from an ensemble ({planned}), and not from a file',
+  needsFileSource: 'the plan imports a file or folder ({planned}), and does not copy from an ensemble',
+
+  differs: 'the job is no longer what the plan shows, so nothing was written. Save a new plan, and have it reviewed:',
+  targetChanged: 'it has changed since the plan was saved (then: {planned}; now: {now})',
+  sourceChanged: 'its source has changed since the plan was saved (then: {planned}; now: {now})',
+  missing: 'missing',
+  notWritten: 'the job would not write it, but it does not have the result that the plan shows',
+  skipped: 'the job cannot write it ({reason})',
+  otherAction: 'the plan says "{planned}", but the job would {now} it',
+  otherSettings: 'the change of {keys} is not the one that the plan shows',
+  otherValue: 'the change of its value is not the one that the plan shows',
+  otherAcl: 'the plan shows the ACL {planned}, but the job would write {now}',
+  otherMode: 'the plan shows the mode {planned}, but the job would create it as {now}',
+  unchangedAcl: '(unchanged)',
+  unlistedParent: 'this parent is missing, and the plan does not list it',
+  more: 'and {n} more',
+});

@@ -1,0 +1,81 @@
+/** Leaves out of a znode's write the settings and the ACL that its plan has left out. */
+
+import { areAclsEquivalent, maskDigestHashes } from '../../model/acl-comparison.ts';
+import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
+import type { NodeRecord } from '../record.ts';
+import { copyStoredSettings } from '../values/copy-settings.ts';
+import { listSettings } from '../values/list-settings.ts';
+import { changesData, type ValueChange } from '../values/map-pairs.ts';
+import { toMaskedZnode } from '../values/masked-znode.ts';
+import type { SecretPathTest } from '../values/ports.ts';
+import { wouldExposeValue } from '../write/acl-rules.ts';
+import type { ExtendedJob } from '../write/extensions.ts';
+import { skipZnode, type NodeWriteStrategy } from '../write/strategy.ts';
+import { toPlannedSetting } from './describe-writes.ts';
+import type { PlannedSetting, PlannedZnode } from './plan.ts';
+
+const toName = ({ key, document }: PlannedSetting): string => `${document} ${key}`;
+
+/** If the settings cannot be copied on their own, the result differs from the plan, which then refuses it. */
+export function* copyListedSettings(
+  planned: PlannedZnode,
+  change: ValueChange,
+  target: Uint8Array | null,
+  source: Uint8Array | null,
+  isSecretPath?: SecretPathTest,
+): TimeSlicedTask<Uint8Array | null> {
+  const names = new Set(planned.settings?.map(toName));
+  const { settings = [] } = yield* listSettings(target, source, toMaskedZnode(change, isSecretPath));
+  const ids = settings.filter((setting) => names.has(toName(toPlannedSetting(setting)))).flatMap(({ id }) => id ?? []);
+
+  const copied = yield* copyStoredSettings({ source, target, ids, absolutePaths: change.absolutePaths });
+  return 'data' in copied ? copied.data : source;
+}
+
+export class PartSelector {
+  readonly #job: ExtendedJob;
+  readonly #isSecretPath: SecretPathTest;
+  /** The znodes that keep an ACL with more readers than their source has. */
+  readonly #exposed = new Set<string>();
+
+  constructor(job: ExtendedJob, isSecretPath: SecretPathTest) {
+    this.#job = job;
+    this.#isSecretPath = isSecretPath;
+  }
+
+  /** Returns the record that replaces the source's, if any. */
+  *select(planned: PlannedZnode, change: ValueChange): TimeSlicedTask<NodeRecord | undefined> {
+    const { path, a: target, b: source } = change;
+    if (target === null || source === null) return undefined;
+
+    const copiesSettings = planned.onlyListedSettings === true && changesData(change);
+    const wanted = copiesSettings
+      ? { ...source, data: yield* copyListedSettings(planned, change, target.data, source.data, this.#isSecretPath) }
+      : source;
+    if (!this.#job.copiesAcls || source.defaultAcl === true || !keepsAcl(planned, source, target)) return wanted;
+
+    if (wouldExposeValue(source, target.acl)) this.#exposed.add(path);
+    return { ...wanted, acl: target.acl, aclMasked: target.aclMasked, defaultAcl: true };
+  }
+
+  guard(strategy: NodeWriteStrategy): NodeWriteStrategy {
+    const { run, to } = this.#job;
+    return {
+      ...strategy,
+      choose: (path, a, b, isOwnChange) => {
+        const choice = strategy.choose(path, a, b, isOwnChange);
+        if (choice?.decision.action !== 'change' || !this.#exposed.has(path)) return choice;
+        if (!run.hazards.below(to.path)('exposesValue', path)) return skipZnode('exposesValue', null, false);
+
+        const warnings = [...(choice.decision.warnings ?? []), 'exposesValue' as const];
+        return { ...choice, decision: { ...choice.decision, warnings } };
+      },
+    };
+  }
+}
+
+/** A login without ADMIN cannot see that two ACLs differ only in their hashes, so its plan leaves those alone. */
+function keepsAcl(planned: PlannedZnode, source: NodeRecord, target: NodeRecord): boolean {
+  if (planned.acl !== undefined) return false;
+  return planned.keepsAcl ?? areAclsEquivalent(maskDigestHashes(source.acl ?? []), maskDigestHashes(target.acl ?? []));
+}

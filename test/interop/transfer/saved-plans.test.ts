@@ -1,0 +1,308 @@
+/** Runs the guide to deployments, and the options that it uses, on an Apache server and without ADMIN permission. */
+
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { toDigestId } from '../../sim/review/model.ts';
+import { parseAclList } from '../../sim/undo/choices.ts';
+import { describeWithPrerequisites } from '../../support/requirements.ts';
+import {
+  at,
+  AUTH,
+  create,
+  MIRROR,
+  OVERWRITE,
+  PRIVATE,
+  readValues,
+  run,
+  runAtTerminal,
+  set,
+  useScriptServer,
+  world,
+} from './script-support.ts';
+import { CLI, spawnProcess, startStandaloneForTransferTests } from './support.ts';
+
+const READER = { ZOOSCOPE_AUTH: 'digest:app:one' };
+const SHOP_ACL = `${toDigestId('deploy:hunter2')}:cdrw,${toDigestId('app:one')}:r`;
+const IGNORE = ['--ignore-field', 'db.password'];
+const yaml = (pool: number, password: string): string => `db:\n  pool: ${pool}\n  password: ${password}\n`;
+
+const planFile = (): string => join(world.home, 'release.plan');
+const readPlan = (): string => readFileSync(planFile(), 'utf8');
+const save = (...flags: string[]): string[] => [...flags, '--save-plan', planFile()];
+const apply = (...flags: string[]): string[] => [...flags, '--plan', planFile()];
+
+/** Replaces the folder `config`, and returns the command that imports it to `shop`. */
+function checkOut(files: Record<string, string>): string[] {
+  const folder = join(world.home, 'config');
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder);
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  return ['import', folder, ...at('/shop')];
+}
+
+async function expectExit(code: number, args: readonly string[], env: Record<string, string> = {}) {
+  const result = await run(args, env);
+  expect(result.code, result.out + result.err).toBe(code);
+  return { ...result, all: result.out + result.err };
+}
+
+/** Runs the commands of one section of the guide in the repository. */
+async function runSection(title: string, repository: string, env: Record<string, string> = {}) {
+  const guide = readFileSync(join(import.meta.dirname, '../../../docs/deploy.md'), 'utf8');
+  const commands = /```sh\n([^]*?)```/.exec(guide.slice(guide.indexOf(`## ${title}`)))![1]!;
+  return runShell(commands.replaceAll('zk1:2181 /shop', at('/shop').join(' ')), repository, env);
+}
+
+function runShell(commands: string, repository: string, env: Record<string, string> = {}) {
+  const prelude = [
+    `cd '${repository}'`,
+    `zooscope() { '${process.execPath}' '${CLI}' "$@"; }`,
+    'git() { command git -c user.name=Test -c user.email=test@example.com "$@"; }',
+  ];
+  // CI keeps no data folder.
+  const ZOOSCOPE_HOME = join(world.home, `job-${performance.now()}`);
+  const variables = { ZOOSCOPE_HOME, ZOOSCOPE_AUTH: AUTH, SHOP_ACL, CI: 'true', ...env };
+  return spawnProcess('bash', ['-ec', [...prelude, commands].join('\n')], variables).ended;
+}
+
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'saved plans', () => {
+  useScriptServer();
+
+  test('the guide takes a change from git to production and back', async () => {
+    await create({ shop: '', 'shop/application.yml': yaml(10, 'prod-s3cr3t') }, SHOP_ACL);
+    const before = await readValues();
+    const repository = join(world.home, 'repository');
+    mkdirSync(join(repository, 'config'), { recursive: true });
+    writeFileSync(join(repository, 'config/application.yml'), yaml(10, 'CHANGE-ME'));
+    await runShell('git init -q; git add .; git commit -qm First', repository);
+    writeFileSync(join(repository, 'config/application.yml'), yaml(20, 'CHANGE-ME'));
+    writeFileSync(join(repository, 'config/mail.properties'), 'host=smtp\nmail.password=mail-s3cr3t\n');
+
+    const planned = await runSection('Plan on the pull request', repository, READER);
+    expect(planned, planned.err).toMatchObject({ code: 0 });
+    expect(await readValues()).toEqual(before);
+    const plan = readFileSync(join(repository, 'release.plan'), 'utf8');
+    expect(plan).toContain("      - key: db.pool\n        old: '10'\n        new: '20'\n");
+    expect(plan).toContain('digest:deploy:x:cdrw');
+    expect(plan).not.toMatch(/s3cr3t|CHANGE-ME/);
+    expect(plan).not.toContain(toDigestId('app:one'));
+
+    const clone = join(world.home, 'clone');
+    cpSync(repository, clone, { recursive: true });
+    const applied = await runSection('Apply on merge', clone);
+    expect(applied, applied.err).toMatchObject({
+      code: 0,
+      out: expect.stringContaining('in one transaction') as string,
+    });
+    expect((await readValues())['shop/application.yml']).toBe(yaml(20, 'prod-s3cr3t'));
+    expect((await world.superuser.getACL(`${world.root}/shop/mail.properties`)).acl).toEqual(parseAclList(SHOP_ACL));
+    const again = await runSection('Apply on merge', clone);
+    expect(again, again.err).toMatchObject({ code: 0 });
+    expect(await runSection('Check for drift', clone, READER)).toMatchObject({ code: 0 });
+
+    const reverted = await runSection('Roll back', clone);
+    expect(reverted, reverted.err).toMatchObject({ code: 0 });
+    expect(await readValues()).toEqual(before);
+
+    await set('shop/application.yml', yaml(99, 'prod-s3cr3t'));
+    const drift = await runSection('Check for drift', clone, READER);
+    expect(drift).toMatchObject({ code: 1, out: expect.stringContaining('+ db.pool: 99') as string });
+  });
+
+  test('a plan that is stale, edited, truncated or for another target writes nothing', async () => {
+    await create({ shop: '', 'shop/app.yml': yaml(10, 'a'), 'shop/flag': 'off', 'shop/old': 'x', other: '' });
+    const before = await readValues();
+    const files = { 'app.yml': yaml(20, 'a'), flag: 'on', new: 'y' };
+    const command = checkOut(files);
+    await expectExit(0, save(...command, ...MIRROR));
+    const plan = readPlan();
+
+    const refusals: [string, RegExp][] = [
+      [plan.replace("new: '20'", "new: '11'"), /app\.yml: the change of db\.pool is not the one/],
+      [plan.replace('+ 1: on', '+ 1: of'), /flag: the change of its value/],
+      [plan.replace('world:anyone:cdrwa', 'world:anyone:r'), /new: the plan shows the ACL world:anyone:r,/],
+      [plan.replace('removeExtra: true', 'removeExtra: false'), /old: the job would not write it/],
+      [plan.replace("new: '20'", "new: '11'\n        new: '20'"), /not a valid plan: duplicate/],
+      [plan.replace('policy:', 'accept: [widensAccess]\npolicy:'), /not a valid plan: accept/],
+      [plan.slice(0, plan.indexOf('    action: delete')), /is incomplete/],
+      [plan.replace('zooscopePlan: 1', 'zooscopePlan: 2'), /newer/],
+    ];
+    for (const [text, error] of refusals) {
+      writeFileSync(planFile(), text);
+      expect((await expectExit(2, apply(...command))).err).toMatch(error);
+    }
+
+    writeFileSync(planFile(), plan);
+    expect((await expectExit(2, apply(...command.slice(0, 2), ...at('/other')))).err).toContain('is for the target');
+    checkOut({ ...files, 'app.yml': yaml(10, 'a'), flag: 'maybe' });
+    expect((await expectExit(2, apply(...command))).err).toMatch(
+      /app\.yml: the job would not write.*flag: the change/s,
+    );
+    checkOut(files);
+    await set('shop/flag', 'off');
+    expect((await expectExit(2, apply(...command))).err).toMatch(/flag: it has changed .*version 0.*version 1/);
+    expect(await readValues()).toEqual(before);
+  });
+
+  test('a plan is refused on another ensemble, even if it only creates', async () => {
+    const command = [...checkOut({ flag: 'on' }), '-p'];
+    await expectExit(0, save(...command));
+    const other = await startStandaloneForTransferTests();
+    try {
+      const elsewhere = command.map((word) => (word === world.address ? other.connectString : word));
+      expect((await expectExit(2, apply(...elsewhere))).err).toContain('another target ensemble');
+    } finally {
+      await other.stopAll();
+    }
+    await expectExit(0, apply(...command));
+  });
+
+  test('a plan with CRLF writes only its znodes, names the others, and can be undone', async () => {
+    await create({ shop: '', 'shop/app.yml': yaml(10, 'a'), 'shop/flag': 'off', 'shop/old': 'x' });
+    const command = checkOut({ 'app.yml': yaml(20, 'b'), flag: 'off', new: 'one\ntwo\n' });
+    await expectExit(0, save(...command, ...MIRROR));
+    writeFileSync(planFile(), `\uFEFF${readPlan().replaceAll('\n', '\r\n')}`);
+    await Promise.all([set('shop/flag', 'theirs'), create({ 'shop/later': 'z' })]);
+    const before = await readValues();
+
+    const { out, undo } = await expectExit(0, apply(...command));
+    expect(out).toMatch(/skipped .*flag {2}notInPlan.*skipped .*later {2}notInPlan/s);
+    const { 'shop/old': _deleted, ...kept } = before;
+    expect(await readValues()).toEqual({ ...kept, 'shop/app.yml': yaml(20, 'b'), 'shop/new': 'one\ntwo\n' });
+    await expectExit(0, apply(...command));
+
+    const patch = (await expectExit(0, [...undo, '--dry-run', '--patch'])).out;
+    expect(patch).toContain('  - db.pool: 20\n  + db.pool: 10\n  - db.password: ••••••');
+    await expectExit(0, undo);
+    expect(await readValues()).toEqual(before);
+  });
+
+  test('a later release does not count as the result of an earlier plan', async () => {
+    await create({ shop: '', 'shop/app.yml': yaml(10, 'a') });
+    await expectExit(0, save(...checkOut({ 'app.yml': yaml(20, 'a') }), ...OVERWRITE));
+    await set('shop/app.yml', yaml(200, 'a'));
+    expect((await expectExit(2, apply(...checkOut({ 'app.yml': yaml(200, 'a') })))).err).toContain('has changed');
+  });
+
+  test('a copy is pinned to its source, and its plan accepts no hazard', async () => {
+    await create({ a: 'new' });
+    await create({ b: 'old' }, PRIVATE);
+    const command = ['copy', ...at('/a'), ...at('/b')];
+    await expectExit(0, save(...command, ...OVERWRITE, '--accept-acl'));
+    expect(readPlan()).toMatch(/gets a more permissive ACL.*old:\n +- digest:deploy:x:cdrwa\n +new:\n +- world/s);
+
+    expect((await expectExit(2, apply(...command))).err).toContain('--accept-acl');
+    await set('a', 'new');
+    expect((await expectExit(2, apply(...command, '--accept-acl'))).err).toContain('its source has changed');
+    await expectExit(0, save(...command, ...OVERWRITE, '--accept-acl'));
+    await expectExit(0, apply(...command, '--accept-acl'));
+    expect(await readValues()).toEqual({ a: 'new', b: 'new' });
+  });
+
+  test.each(['/a/x', '/b/x'])('a change of %s after the check of a plan is not written', async (path) => {
+    await create({
+      a: '',
+      'a/x': 'new',
+      'a/y': 'new',
+      b: '',
+      'b/x': 'old',
+      'b/y': 'old',
+      'b/1': '',
+      'b/2': '',
+      'b/3': '',
+    });
+    const command = ['copy', ...at('/a'), ...at('/b')];
+    await expectExit(0, save(...command, ...MIRROR));
+
+    // The question about deleting most of the target comes between the check and the writes.
+    const { code, out } = await runAtTerminal(apply(...command), [
+      { text: 'y', meanwhile: ['set', ...at(path), 'late', '--yes'] },
+    ]);
+    expect(code, out).toBe(2);
+    expect(out).toContain('changed after the plan was checked');
+    expect(await readValues()).toMatchObject({ 'b/x': path === '/b/x' ? 'late' : 'old', 'b/y': 'old', 'b/1': '' });
+  });
+
+  test('write permissions are checked when a plan is applied, and no other file is replaced', async () => {
+    await create({ shop: '', 'shop/flag': 'off' }, SHOP_ACL);
+    const command = checkOut({ flag: 'on' });
+    writeFileSync(planFile(), 'notes');
+    await expectExit(2, save(...command, ...OVERWRITE), READER);
+    rmSync(planFile());
+    await expectExit(1, save(...command), READER);
+    expect(existsSync(planFile())).toBe(false);
+
+    await expectExit(0, save(...command, ...OVERWRITE), READER);
+    expect((await expectExit(2, apply(...command), READER)).err).toContain('no WRITE permission');
+  });
+
+  test('--ignore-field keeps what the target has, and --patch shows the rest', async () => {
+    await create({ shop: '', 'shop/app.yml': yaml(10, 'real'), 'shop/b.properties': 'a=1\ndb.password=own\n' });
+    const command = [
+      ...checkOut({ 'app.yml': yaml(20, 'CHANGE-ME'), 'b.properties': 'a=2\n' }),
+      ...OVERWRITE,
+      ...IGNORE,
+    ];
+    const { out } = await expectExit(0, [...command, '--dry-run', '--patch']);
+    expect(out).toContain('  - db.pool: 10\n  + db.pool: 20\n');
+    expect(out).not.toContain('password');
+
+    await expectExit(0, command);
+    expect(await readValues()).toEqual({
+      shop: '',
+      'shop/app.yml': yaml(20, 'real'),
+      'shop/b.properties': 'a=2\ndb.password=own\n',
+    });
+  });
+
+  test('--ignore-field refuses each write that cannot keep the setting', async () => {
+    const existing = { 'a.xml': '<password>real</password>', 'lacks.yml': 'db:\n  pool: 1\n', 'db.password': 'real' };
+    await create({ shop: '', 'shop/gone.yml': yaml(1, 'real') });
+    await create(Object.fromEntries(Object.entries(existing).map(([name, data]) => [`shop/${name}`, data])));
+    const before = await readValues();
+    const files = {
+      'a.xml': '<password>x</password>',
+      'lacks.yml': yaml(1, 'x'),
+      'db.password': 'x',
+      'new.yml': yaml(1, 'x'),
+    };
+    const command = [...checkOut({ ...files, 'mail.yml': 'mail:\n  password: x\n' }), ...MIRROR, ...IGNORE];
+
+    const { err } = await expectExit(2, command);
+    expect(err).toContain('as the target has it in 5 znodes');
+    expect(err).not.toContain('mail.yml');
+    expect(await readValues()).toEqual(before);
+    await expectExit(0, [...command, '--accept-ignored-fields']);
+  });
+
+  test('--acl creates znodes below a hidden ACL by each route, but does not open it', async () => {
+    await create({ shop: '', a: 'value' }, SHOP_ACL);
+    const command = checkOut({ file: 'x' });
+    expect((await expectExit(2, command)).err).toContain('--acl');
+    expect((await expectExit(2, [...command, '--acl', 'world:anyone:r'])).err).toContain('more clients access');
+    expect((await expectExit(2, [...command, '--acl', 'digest:app:pw0rd:r'])).all).not.toContain('pw0rd');
+    await expectExit(2, [...command, '--acl', SHOP_ACL, '--no-acl']);
+
+    await expectExit(0, [...command, '--acl', SHOP_ACL]);
+    await expectExit(0, ['set', '-p', '--acl', SHOP_ACL, ...at('/shop/p/set'), 'x']);
+    await expectExit(0, ['copy', ...at('/a'), ...at('/shop/copy'), '--acl', SHOP_ACL]);
+    await expectExit(0, [
+      'sh',
+      world.address,
+      '-c',
+      `cp --yes --acl ${SHOP_ACL} ${world.root}/a ${world.root}/shop/cp`,
+    ]);
+    for (const name of ['file', 'p', 'p/set', 'copy', 'cp'])
+      expect((await world.superuser.getACL(`${world.root}/shop/${name}`)).acl).toEqual(parseAclList(SHOP_ACL));
+  });
+
+  test('undo --patch shows the settings of a change in the journal', async () => {
+    await create({ a: yaml(10, 'x') });
+    const { undo } = await expectExit(0, ['set', ...at('/a'), yaml(20, 'x')]);
+    expect((await expectExit(0, [...undo, '--dry-run', '--patch'])).out).toContain(
+      '  - db.pool: 20\n  + db.pool: 10\n',
+    );
+    expect(await readValues()).toEqual({ a: yaml(20, 'x') });
+  });
+});
