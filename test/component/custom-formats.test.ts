@@ -559,7 +559,7 @@ describe('comparisons', () => {
     });
     const props = {
       tableId: 'compare',
-      valuesJobId: 'j',
+      readValues: () => useJobsStore().difference('j', 'db'),
       rows: [row],
       notes: [],
       checkStateOf: () => undefined,

@@ -44,6 +44,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'an edit o
     await dialog.getByLabel('New value').fill('012');
     await dialog.getByRole('checkbox', { name: 'Add field if missing' }).click();
     await dialog.getByText('3 of 5 znodes will change').waitFor();
+    await dialog.locator('.editor.modified .view-line', { hasText: '012' }).waitFor();
     await captureScreenshotVariants(app, page, 'bulk-field');
     await dialog.getByRole('button', { name: 'Change 3 znodes' }).click();
     await dialog.waitFor({ state: 'detached' });

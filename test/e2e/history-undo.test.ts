@@ -98,7 +98,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     expect((await countReads()) - before).toBeLessThan(2);
     await history.getByRole('button', { name: 'Undo…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Undo: Set data /kept' });
-    await dialog.getByRole('table', { name: 'Undo preview' }).getByText('modified in the meantime').waitFor();
+    await dialog.getByRole('listbox', { name: 'Differences' }).getByText('modified in the meantime').waitFor();
     expect(await dialog.getByRole('button', { name: /^Undo/ }).count()).toBe(0);
     expect(await dialog.getByText(/^Restores /).count()).toBe(0);
     await captureScreenshot(page, 'history-conflict');

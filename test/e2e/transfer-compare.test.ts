@@ -163,7 +163,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     expect(await activity.evaluate((view) => view.scrollWidth - view.clientWidth)).toBe(0);
     await row.getByRole('button', { name: 'Undo…' }).click();
     const dialog = page.getByRole('dialog');
-    await dialog.getByRole('table', { name: 'Undo preview' }).getByText('/config/retry').waitFor();
+    await dialog.getByRole('listbox', { name: 'Differences' }).getByText('/config/retry').waitFor();
     const undo = dialog.getByRole('button', { name: 'Undo 3 changes' });
     expect(await undo.isDisabled()).toBe(true);
     await dialog.getByLabel(/^Type “config” to confirm/).fill('config');

@@ -40,7 +40,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the label
         .getByRole('button', { name: `${verb}…` })
         .click();
       const dialog = page.getByRole('dialog', { name: `${verb}: Delete /sealed` });
-      await dialog.getByRole('table', { name: 'Undo preview' }).waitFor();
+      await dialog.getByRole('listbox', { name: 'Differences' }).waitFor();
       if (verb === 'Redo') await captureScreenshotVariants(app, page, 'redo-dialog');
       await dialog.getByRole('button', { name: `${verb} 2 changes` }).click();
       await retryUntilPasses(async () => expect((await suite.other.exists('/sealed'))?.numChildren).toBe(children));

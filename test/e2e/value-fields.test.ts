@@ -154,6 +154,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the setti
       .getByRole('dialog')
       .getByLabel(/^Type “prod” to confirm/)
       .fill('prod');
+    await getDifferenceRow(page, 'retry.max').getByText('5', { exact: true }).click();
+    await page.getByRole('dialog').locator('.editor.modified .view-line', { hasText: 'max: 3' }).waitFor();
+    await captureScreenshotVariants(app, page, 'fields-undo');
+    expect(await findAxeViolations(page)).toEqual([]);
     await page.getByRole('dialog').getByRole('button', { name: 'Undo 3 changes' }).click();
     await waitForJobAndOpenDetail(page, 'Undo');
     expect(await readProduction()).toEqual(Object.values(trees.prod));

@@ -118,7 +118,7 @@ import { MAX_FOLLOWED_PRODUCTS } from '../../src/features/overview/view/product-
 import { MAX_SUBSCRIBED_REQUESTS } from '../../src/features/lenses/view/report-follower.ts';
 import { MAX_MAPPED_SUBTREES } from '../../src/app/jobs/contract/mappings.ts';
 import { MAX_EXPECTED_KEYS } from '../../src/app/compare/contract/expected-differences.ts';
-import { MAX_LISTED_SETTINGS, MAX_LISTED_SETTINGS_OF_ZNODE } from '../../src/core/transfer/values/value-comparers.ts';
+import { MAX_LISTED_SETTINGS, MAX_LISTED_SETTINGS_OF_ZNODE } from '../../src/core/values/fields/setting-rows.ts';
 import { MAX_LOADED_DIFFERENCES } from '../../src/app/compare/view/use-differences.ts';
 import { MAX_WATCHED_ZNODES } from '../../src/app/subscriptions/service/subscription-reads.ts';
 import { MAX_STORED_DRAFT_BYTES, MAX_STORED_DRAFTS } from '../../src/app/znodes/contract/draft-limits.ts';

@@ -169,7 +169,7 @@ const DIALOG_ACTIONS: ModelActions<TargetDriver> = {
       await openActivity(page);
       await getActivityRows(page, `Delete ${model.dialog.path}`).getByRole('button', { name: 'Undo…' }).click();
       const dialog = page.getByRole('dialog');
-      await dialog.getByRole('table', { name: 'Undo preview' }).or(dialog.getByRole('checkbox')).waitFor();
+      await dialog.getByRole('listbox', { name: 'Differences' }).or(dialog.getByRole('checkbox')).waitFor();
     },
   },
   /** The user confirms another address only if the ensemble has really moved there. */

@@ -219,7 +219,7 @@ export const SEQUENTIAL_SCREENS: Record<string, Screen> = {
       waitForVisibleText('eu-west-2'),
     ],
   },
-  undo: inDialog(clickButton('Undo…'), showTable('undoPreview')),
+  undo: inDialog(clickButton('Undo…'), showTable('preview')),
   review: {
     steps: [
       openNode('/platform'),

@@ -23,7 +23,7 @@ import type { CommandHandlersFor } from '../../shared/service/context.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import type { JobService } from '../../jobs/service/job-service.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../connections/service/job-sessions.ts';
-import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
+import { toZnodeDetails } from '../../shared/service/znodes/full-node.ts';
 import { findUndoObstacle } from '../../history/service/read-before-image.ts';
 import { createRunningError, type UndoJournal } from '../../history/service/journal.ts';
 import { assertSidesDiffer, type MoveLookup } from '../../history/service/move-route.ts';
@@ -77,17 +77,7 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
       return { entries, total, ...(operation.nodes > total && { damaged: operation.nodes - total }) };
     },
     'history.value': async ({ operationId, index }) => {
-      for await (const { index: at, data, acl, aclMasked, kind, ttlMs, stat } of journal.entries(operationId)) {
-        if (at !== index) continue;
-        return {
-          data: asArrayBufferBytesOrNull(data),
-          acl: acl === null ? null : acl.map((entry) => ({ ...entry, id: { ...entry.id } })),
-          aclMasked,
-          kind,
-          ttlMs,
-          stat,
-        };
-      }
+      for await (const entry of journal.entries(operationId)) if (entry.index === index) return toZnodeDetails(entry);
       throw new UsageError('UnknownOperation', jobMessages.unknownEntry({ index }));
     },
     'history.undo': (params) => startUndo(deps, params),

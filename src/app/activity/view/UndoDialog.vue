@@ -173,7 +173,7 @@ async function undo(): Promise<void> {
   <FormDialog
     :persistent="false"
     :title="title"
-    :width="600"
+    :width="800"
     :can-confirm="preview !== null && targetMismatch === null"
     :submit="submitLabel"
     :unlock="isBlocked ? undefined : unlock"
@@ -206,7 +206,7 @@ async function undo(): Promise<void> {
       <ErrorNote :failure="targetMismatch" />
       <Checkbox v-model="confirmTarget" :label="t('history.confirmTarget', { servers })" />
     </template>
-    <UndoPreviewList v-if="preview" :preview="preview" />
+    <UndoPreviewList v-if="preview" :connection-id="connectionId" :preview="preview" />
     <ErrorNote v-else-if="previewFailure" :failure="previewFailure" :title="t('history.previewFailed')" />
     <LoadingIndicator v-else-if="!targetMismatch || confirmTarget" class="loading" />
     <HistorySpaceWarning v-if="preview" :bytes="preview.undoBytes" :undoes="operation.operationId" />

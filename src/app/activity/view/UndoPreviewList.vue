@@ -1,75 +1,79 @@
 <script setup lang="ts">
-/** Lists what an undo would do to each znode. Znodes that it would skip come first. */
-import { computed } from 'vue';
+/** Lists what an undo would do to each znode and its settings. Znodes that it would skip come first. */
+import { computed, defineAsyncComponent, watch } from 'vue';
 import { comparePathsNaturally } from '#core/model/natural-order.ts';
+import type { PreviewedChange } from '../../compare/view/previewed-changes.ts';
+import type { UndoPreview } from '../../history/view/stores/history.ts';
+import { useZnodeJobResultFormatter } from '../../jobs/view/use-znode-job-result-formatter.ts';
+import { runTimeSlicedTask } from '../../shared/view/base/time-slicing.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
+import { getVirtualTablePx } from '../../shared/view/components/patterns/table-rows.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import type { UndoPreview } from '../../history/view/stores/history.ts';
-import DataTable from '../../shared/view/components/patterns/DataTable.vue';
-import type { TableColumn } from '../../shared/view/components/patterns/table-rows.ts';
-import { useZnodeJobResultFormatter } from '../../jobs/view/use-znode-job-result-formatter.ts';
 
-const { preview } = defineProps<{ preview: UndoPreview }>();
+type UndoChange = UndoPreview['items'][number] & PreviewedChange;
+
+const ChangePreview = defineAsyncComponent(() => import('../../compare/view/ChangePreview.vue'));
+const MAX_ROWS_WITHOUT_DIFF = 6;
+const TONES: Partial<Record<string, string>> = { remove: 'text-danger', fail: 'text-danger', leave: 'text-warning' };
+
+const { preview } = defineProps<{ connectionId: string; preview: UndoPreview }>();
 const { t } = useText();
 const { number } = useFormat();
 const describeItem = useZnodeJobResultFormatter();
-const items = computed(() =>
-  preview.items.toSorted(
+const { result: changes, load } = useRequest<UndoChange[]>();
+
+async function listChanges(): Promise<UndoChange[]> {
+  const listSettings = (await import('../../compare/view/previewed-changes.ts')).createSettingsLister();
+  const items = preview.items.toSorted(
     (a, b) => Number(b.reason !== null) - Number(a.reason !== null) || comparePathsNaturally(a.path, b.path),
-  ),
+  );
+
+  function* listAll() {
+    const listed: UndoChange[] = [];
+    for (const item of items) {
+      const { a, b } = item.values ?? {};
+      const details = a && b ? yield* listSettings(item.path, a.data, b.data) : undefined;
+      listed.push({ ...item, details, getPair: item.values && (() => ({ a: a ?? null, b: b ?? null })) });
+    }
+    return listed;
+  }
+  return runTimeSlicedTask(listAll());
+}
+watch(
+  () => preview,
+  () => load(listChanges),
+  { immediate: true },
 );
-const columns = computed((): TableColumn<UndoPreview['items'][number]>[] => [
-  { key: 'action', label: t('jobs.items.columns.action'), kind: 'whole' },
-  { key: 'path', label: t('jobs.items.columns.path'), kind: 'name', path: ({ path }) => path },
-  {
-    key: 'what',
-    label: t('jobs.items.columns.what'),
-    class: 'text-note',
-    wraps: true,
-    // The dialog explains this reason once, above the list.
-    text: (item) => (item.reason === 'onlyCopy' ? '' : describeItem({ ...item, differences: [], message: null })),
-  },
-]);
+
+function describe(change: PreviewedChange) {
+  const { action, reason } = change as UndoChange;
+  const text = t(`history.previewActions.${action}`);
+  // The dialog explains this reason once, above the list.
+  const notes = reason === 'onlyCopy' ? '' : describeItem({ action, reason, differences: [], message: null });
+  return { text: notes === '' ? text : t('jobReview.effects.withNotes', { text, notes }), tone: TONES[action] ?? '' };
+}
+
+/** The height is known before the rows are, so that the dialog's buttons do not move. */
+const height = computed(() => {
+  const listPx = getVirtualTablePx(Math.min(preview.items.length, MAX_ROWS_WITHOUT_DIFF));
+  if (!preview.items.some(({ values }) => values)) return `${listPx + 1}px`;
+  return `min(${listPx + 260}px, max(280px, 100vh - 380px))`;
+});
 </script>
 
 <template>
-  <DataTable
-    v-if="items.length > 0"
-    table-id="undoPreview"
-    class="undo-preview"
-    boxed
-    inert-rows
-    :label="t('history.preview')"
-    :columns="columns"
-    :rows="items"
-    :key-of="({ index }) => String(index)"
-  >
-    <template #action="{ row }"
-      ><span class="text-sm" :class="row.action">{{ t(`history.previewActions.${row.action}`) }}</span></template
-    >
-  </DataTable>
-  <p v-if="preview.total > items.length" class="text-note">
-    {{ t('history.previewCut', { checked: number(items.length), total: number(preview.total) }) }}
+  <div v-if="preview.items.length > 0" class="undo-preview" :style="{ height }">
+    <ChangePreview v-if="changes" :connection-id="connectionId" :changes="changes" :describe="describe" />
+  </div>
+  <p v-if="preview.total > preview.items.length" class="text-note">
+    {{ t('history.previewCut', { checked: number(preview.items.length), total: number(preview.total) }) }}
   </p>
 </template>
 
 <style scoped>
 .undo-preview {
-  --table-row-height: var(--row-roomy);
-
+  display: grid;
   flex: none;
-  max-height: 210px;
-  overflow: hidden;
-  border: 1px solid var(--line);
-  border-radius: var(--radius-m);
-}
-
-.remove,
-.fail {
-  color: var(--danger);
-}
-
-.leave {
-  color: var(--warning);
 }
 </style>

@@ -9,7 +9,7 @@ import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import JobItemDiff from '../../jobs/view/JobItemDiff.vue';
-import type { TransferJob, TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
+import { useJobsStore, type TransferJob, type TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
@@ -61,6 +61,7 @@ const { t, count } = useText();
 const { number } = useFormat();
 const app = useAppStore();
 const connections = useConnectionsStore();
+const jobs = useJobsStore();
 const workbench = useWorkbenchStore();
 const { loaded, failure, filter, isCut, counts, list, target } = differences;
 const { rows, pathFilter, showsExpected } = list;
@@ -118,9 +119,14 @@ const allClearTitle = computed(() => {
 const cutText = computed(() =>
   isCut.value ? t('compare.truncated', { n: number(MAX_LOADED_DIFFERENCES) }) : undefined,
 );
+const listedJobId = computed(() => loaded.value?.jobId ?? '');
 const readsValues = computed(
   () => job.nodes <= MAX_FILE_NODES_FOR_VALUES || sides.every(({ source }) => source.kind === 'live'),
 );
+const readValues = computed(() => {
+  const jobId = listedJobId.value;
+  return readsValues.value ? ({ path }: CompareRow) => jobs.difference(jobId, path) : undefined;
+});
 
 const isOpen = ({ source }: ComparisonSide): boolean =>
   source.kind === 'file' || connections.byId.has(source.connectionId);
@@ -224,7 +230,7 @@ function openZnode(item: TransferZnodeResult, side = listLiveSides(item)[0]): vo
       :list="list"
       :sides="sides"
       :notes="notes"
-      :values-job-id="readsValues ? loaded.jobId : undefined"
+      :read-values="readValues"
       :is-locked="applying.busy.value"
       @open="openZnode($event.item)"
     >

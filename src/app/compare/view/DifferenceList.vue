@@ -31,8 +31,8 @@ const {
   tableId: string;
   rows: readonly Row[];
   columns: readonly VirtualTableColumn<Row>[];
-  /** Returns undefined for a row without a checkbox. */
-  checkStateOf: (row: Row) => SelectionState | undefined;
+  /** Returns undefined for a row without a checkbox. Without it, no row has one. */
+  checkStateOf: ((row: Row) => SelectionState | undefined) | undefined;
   isInSelectAll?: ((row: Row) => boolean) | undefined;
   /** Names a row that is a part of the znode above it. The slot `part` draws that name instead of the path. */
   partNameOf?: ((row: Row) => string | undefined) | undefined;
@@ -50,7 +50,7 @@ const slots = defineSlots<Record<string, RowSlot> & { part?: RowSlot }>();
 const { t } = useText();
 
 const checkState = computed(() => {
-  const states = rows.map(checkStateOf);
+  const states = checkStateOf ? rows.map(checkStateOf) : [];
   if (states.every((state) => state === undefined || state === 'none')) return 'none';
   return rows.some((row, at) => (states[at] ?? 'all') !== 'all' && isInSelectAll?.(row) !== false) ? 'some' : 'all';
 });
@@ -74,7 +74,7 @@ const rowAt = (at: number): Row => rows[at] as Row;
 const listRange = (from: number, to: number) => rows.slice(Math.min(from, to), Math.max(from, to) + 1);
 const getShownPath = ({ path }: Row): string => path || root;
 
-const getCheckState = (row?: Row) => (row === undefined ? checkState.value : checkStateOf(row));
+const getCheckState = (row?: Row) => (row === undefined ? checkState.value : checkStateOf?.(row));
 
 function checkSeveral(changed: readonly Row[], isChecked: boolean): void {
   emit('check', { rows: changed, isChecked, isOwn: false });
@@ -85,7 +85,7 @@ function checkAll(isChecked: boolean): void {
 }
 
 function toggle(at: number, extendsRange: boolean): void {
-  const state = checkStateOf(rowAt(at));
+  const state = checkStateOf?.(rowAt(at));
   if (extendsRange) checkSeveral(listRange(anchor, at), true);
   else if (state !== undefined) emit('check', { rows: [rowAt(at)], isChecked: state !== 'all', isOwn: true });
   anchor = at;
@@ -141,7 +141,7 @@ function onKey(event: KeyboardEvent): void {
     :label="t('compare.table')"
     :columns="allColumns"
     :rows="rows"
-    :check-state-of="getCheckState"
+    :check-state-of="checkStateOf && getCheckState"
     :check-all-label="t('compare.selectAll')"
     @update:active="onMove"
     @check-all="checkAll(checkState !== 'all')"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The rows of a comparison or a review, each with a checkbox, its notes and a summary of both values. */
+/** The rows of `DifferenceView`, each with its notes and a summary of both values. */
 import { computed, shallowRef } from 'vue';
 import { escapeValueForDisplay } from '#core/model/display-escape.ts';
 import { canCheckDifference } from './difference-selection.ts';
@@ -17,22 +17,21 @@ import DifferenceList from './DifferenceList.vue';
 import { findCommonStart, summarizeSetting, type ZnodeSummary } from './difference-summary.ts';
 import { formatPartName, isMutedRow, type NoteColumn } from './difference-text.ts';
 import type { TickChange } from './row-selection.ts';
-import { useDifferenceSummaries } from './use-difference-summaries.ts';
+import { useDifferenceSummaries, type ValuesReader } from './use-difference-summaries.ts';
 
 const {
   rows,
   sides,
   notes,
-  valuesJobId = undefined,
+  readValues = undefined,
 } = defineProps<{
   tableId: string;
   rows: readonly CompareRow[];
   /** The sides in display order. */
   sides: readonly [ComparisonSide, ComparisonSide];
   notes: readonly NoteColumn[];
-  /** The job through which the values without settings are read. Without it, only settings have values. */
-  valuesJobId?: string | undefined;
-  checkStateOf: (row: CompareRow) => SelectionState | undefined;
+  readValues?: ValuesReader | undefined;
+  checkStateOf: ((row: CompareRow) => SelectionState | undefined) | undefined;
   isInSelectAll?: ((row: CompareRow) => boolean) | undefined;
 }>();
 const active = defineModel<number>('active', { required: true });
@@ -43,7 +42,7 @@ const app = useAppStore();
 const formats = useCustomFormatsStore();
 
 const hasValues = ({ item, parts, isQuiet, setting }: CompareRow): boolean =>
-  setting !== undefined || (valuesJobId !== undefined && canCheckDifference(item) && parts.length === 0 && !isQuiet);
+  setting !== undefined || (readValues !== undefined && canCheckDifference(item) && parts.length === 0 && !isQuiet);
 const showsValues = computed(() => rows.some(hasValues));
 
 const columns = computed((): VirtualTableColumn<CompareRow>[] => {
@@ -63,7 +62,7 @@ const columns = computed((): VirtualTableColumn<CompareRow>[] => {
 });
 const visibleRange = shallowRef<readonly [number, number]>([0, 12]);
 const summaries = useDifferenceSummaries(
-  () => valuesJobId ?? '',
+  () => readValues,
   () => sides,
   () => rows.slice(visibleRange.value[0], visibleRange.value[1] + 1).filter((row) => hasValues(row) && !row.setting),
 );

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * The differences of a comparison or a review: the table, the diff of the current row, and the footer. The footer grows
+ * The differences of a comparison, a review or a preview: the table, the diff of the current row, and the footer. The footer grows
  * into the diff, so that no row moves under the pointer.
  */
 import { computed, ref, watch } from 'vue';
@@ -12,26 +12,29 @@ import type { ComparisonSide } from './compare-sides.ts';
 import type { NoteColumn } from './difference-text.ts';
 import DifferenceTable from './DifferenceTable.vue';
 import type { DifferenceRows } from './use-difference-rows.ts';
+import type { ValuesReader } from './use-difference-summaries.ts';
 
 const {
   list,
   hidesRows,
-  valuesJobId = undefined,
+  readValues = undefined,
 } = defineProps<{
-  tableId: 'compare' | 'review';
-  list: DifferenceRows;
+  tableId: 'compare' | 'review' | 'preview';
+  /** Without `getCheckState`, the rows have no checkboxes. */
+  list: Pick<DifferenceRows, 'rows'> & Partial<Pick<DifferenceRows, 'getCheckState' | 'isInSelectAll' | 'check'>>;
   /** The sides in display order. */
   sides: readonly [ComparisonSide, ComparisonSide];
   notes: readonly NoteColumn[];
-  /** The job through which the values without settings are read for their rows. */
-  valuesJobId?: string | undefined;
+  /** Reads the values without settings for their rows. Another function discards what this one has read. */
+  readValues?: ValuesReader | undefined;
+  hidesDiff?: boolean | undefined;
   /** Whether the slot `empty` replaces the rows. */
   hidesRows?: boolean | undefined;
   /** Whether the ticks cannot be changed now. */
-  isLocked: boolean;
+  isLocked?: boolean | undefined;
 }>();
 const emit = defineEmits<{ open: [row: CompareRow] }>();
-defineSlots<{ diff: (props: { row: CompareRow }) => unknown; empty: () => unknown; footer: () => unknown }>();
+defineSlots<{ diff: (props: { row: CompareRow }) => unknown; empty?: () => unknown; footer?: () => unknown }>();
 const { t } = useText();
 
 const rows = computed(() => list.rows.value);
@@ -41,7 +44,13 @@ const activeRow = computed(() => (hidesRows ? undefined : rows.value[active.valu
 </script>
 
 <template>
-  <ListWithDiff v-if="activeRow" class="differences" :list-px="getVirtualTablePx(rows.length)" :diff-share="46">
+  <ListWithDiff
+    v-if="activeRow"
+    class="differences"
+    :list-px="getVirtualTablePx(rows.length)"
+    :diff-share="46"
+    :hides-diff="hidesDiff"
+  >
     <template #list>
       <DifferenceTable
         v-model:active="active"
@@ -50,10 +59,10 @@ const activeRow = computed(() => (hidesRows ? undefined : rows.value[active.valu
         :rows="rows"
         :sides="sides"
         :notes="notes"
-        :values-job-id="valuesJobId"
+        :read-values="readValues"
         :check-state-of="list.getCheckState"
         :is-in-select-all="list.isInSelectAll"
-        @check="isLocked || list.check($event)"
+        @check="isLocked || list.check?.($event)"
         @open="emit('open', $event)"
       />
     </template>

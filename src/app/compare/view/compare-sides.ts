@@ -43,8 +43,9 @@ export function describeComparisonSides(
   ];
 }
 
-/** Returns the znode's absolute path on a side. For a file, the path is relative to the file's root. */
+/** Returns the znode's absolute path on a side. For a file, it starts at the file's root. An absolute path stays. */
 export function resolveSidePath({ source }: ComparisonSide, relative: string): string {
+  if (relative.startsWith('/')) return relative;
   const root = source.kind === 'live' ? source.path : `/${source.below}`;
   return relative === '' ? root : `${root === '/' ? '' : root}/${relative}`;
 }

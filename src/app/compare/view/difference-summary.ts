@@ -59,7 +59,8 @@ export function summarizeDifference(
   const sides = buildValueDiffSides([pair.a?.data ?? null, pair.b?.data ?? null]);
   const texts = sides.map(({ data }) => (data === null ? '' : decodeUtf8Text(data)?.text));
   // Masking comes first, because a secret can span several lines.
-  const [a, b] = texts.map((text) => (text === undefined ? null : maskHiddenSecrets(text, hidden).split(/(?<=\n)/)));
+  const masks = hidden && { ...hidden, stored: texts[0] };
+  const [a, b] = texts.map((text) => (text === undefined ? null : maskHiddenSecrets(text, masks).split(/(?<=\n)/)));
   const lineAt = findLineToShow(a ?? [], b ?? []);
 
   function summarize(

@@ -34,7 +34,7 @@ export interface DifferenceSource {
   readonly isShown?: (item: TransferZnodeResult) => boolean;
 }
 
-function useZnodeRows({ items, sides, expected, keepsZnodesWhole }: DifferenceSource) {
+export function useZnodeRows({ items, sides, expected, keepsZnodesWhole }: DifferenceSource) {
   const app = useAppStore();
   const formats = useCustomFormatsStore();
   return computed(() => {

@@ -2,33 +2,35 @@
 
 import { onScopeDispose, shallowReactive, watch } from 'vue';
 import { useAppStore } from '../../shared/view/stores/app.ts';
-import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
 import type { CompareRow } from './compare-rows.ts';
 import { choosePathForMasks, isSecretOnAnySide, type ComparisonSide } from './compare-sides.ts';
-import { summarizeDifference, type ZnodeSummary } from './difference-summary.ts';
+import { summarizeDifference, type ZnodePair, type ZnodeSummary } from './difference-summary.ts';
 
 /** Each row of a file is found by reading that file again. */
 const MAX_CONCURRENT_FILE_READS = 3;
 const MAX_CACHED_SUMMARIES = 500;
 const UNKNOWN = { a: { kind: 'unknown' }, b: { kind: 'unknown' } } as const;
 
+/** Reads both sides of a row's znode. Returns null if they are unknown. */
+export type ValuesReader = (row: CompareRow) => Promise<ZnodePair | null>;
+
 /** Returns the summaries by row ID. Rows that scroll out of view before their turn are not read. */
 export function useDifferenceSummaries(
-  jobId: () => string,
+  getReader: () => ValuesReader | undefined,
   sides: () => readonly ComparisonSide[],
   visibleRows: () => readonly CompareRow[],
 ): ReadonlyMap<string, Record<'a' | 'b', ZnodeSummary>> {
-  const jobs = useJobsStore();
   const app = useAppStore();
   const summaries = shallowReactive(new Map<string, Record<'a' | 'b', ZnodeSummary>>());
   const inFlight = new Set<string>();
   let generation = 0;
   let isDisposed = false;
 
-  async function read({ id, path, differences }: CompareRow): Promise<void> {
+  async function read(row: CompareRow): Promise<void> {
+    const { id, path, differences } = row;
     const current = generation;
     inFlight.add(id);
-    const pair = await jobs.difference(jobId(), path).catch(() => null);
+    const pair = (await getReader()?.(row).catch(() => null)) ?? null;
     inFlight.delete(id);
     if (current === generation && !isDisposed) {
       const masks = { isWholeValue: isSecretOnAnySide(sides(), path), path: choosePathForMasks(sides(), path) };
@@ -48,7 +50,7 @@ export function useDifferenceSummaries(
     }
   }
 
-  watch([jobId, () => app.settings.hideSecrets], () => {
+  watch([getReader, () => app.settings.hideSecrets], () => {
     generation++;
     summaries.clear();
     readNext();

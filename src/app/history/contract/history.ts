@@ -140,7 +140,15 @@ export type HistoryEntry = v.InferOutput<typeof HistoryEntry>;
 export const UndoPreview = v.object({
   /** The first entries in the order of the undo, each checked against the znode's current state. */
   items: v.array(
-    v.object({ index: CountSchema, path: NodePathSchema, action: TransferAction, reason: v.nullable(v.string()) }),
+    v.object({
+      index: CountSchema,
+      path: NodePathSchema,
+      action: TransferAction,
+      reason: v.nullable(v.string()),
+      /** The znode now and after its write. It is absent beyond a total size, and if either state is unknown. */
+      values: v.optional(v.object({ a: v.nullable(TransferZnodeDetails), b: v.nullable(TransferZnodeDetails) })),
+      isAclOnly: v.optional(v.literal(true)),
+    }),
   ),
   /** The number of entries that are not undone yet, including those that are not in `items`. */
   total: CountSchema,

@@ -3,9 +3,11 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { completeIdentities } from '#core/client/explain-denial.ts';
+import { toZnodeDetails } from '../../shared/service/znodes/full-node.ts';
 import { isAtomicOperation, type UndoPreview, type UndoRequest } from '../contract/history.ts';
 import { findOnlyCopy } from './only-copies.ts';
-import { isUndoWrite, UndoPredictor } from './predict-undo.ts';
+import { isUndoWrite, UndoPredictor, type UndoStep } from './predict-undo.ts';
+import { isPlaceholderBeforeImage } from './read-before-image.ts';
 import { measureRequiredSteps } from './required-steps.ts';
 import { needsSubstituteAcl } from './substitute-acls.ts';
 import { predictDenials } from './undo-denials.ts';
@@ -17,11 +19,40 @@ import { formatAcl } from '#core/model/acl.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 
 const MAX_PREVIEW_ENTRIES = 100;
+const MAX_SHOWN_BYTES = 8 * 1024 * 1024;
 
 export interface UndoPreviewDeps
   extends Pick<UndoDecisionInput, 'tools' | 'identities'>, Pick<UndoOptions, 'journal' | 'moves' | 'earlierSide'> {
   readonly client: ZooKeeper;
   readonly juteMaxBuffer: number;
+}
+
+/** Returns a znode before and after its write, unless the session cannot read it. */
+function predictValues({ entry, current, outcome }: UndoStep) {
+  if (current !== null && isPlaceholderBeforeImage(current)) return undefined;
+
+  const now = current && toZnodeDetails(current);
+  if (outcome.action === 'remove') return { a: now, b: null };
+  const recorded = { ...toZnodeDetails(entry), stat: null };
+  if (now === null) return { a: null, b: recorded };
+
+  const { data } = entry.action === 'setAcl' ? now : recorded;
+  const { acl, aclMasked } = entry.action === 'setData' ? now : recorded;
+  return { a: now, b: { ...now, data, acl, aclMasked, stat: null } };
+}
+
+function toItems(steps: readonly UndoStep[]): UndoPreview['items'] {
+  let room = MAX_SHOWN_BYTES;
+  return steps.map((step) => {
+    const { planned, entry, current, outcome } = step;
+    const item = { index: planned.index, path: entry.path, action: outcome.action, reason: outcome.reason };
+    const values = isUndoWrite(step) ? predictValues(step) : undefined;
+    const bytes = (values?.a?.data?.length ?? 0) + (values?.b?.data?.length ?? 0);
+    if (values === undefined || bytes > room) return item;
+
+    room -= bytes;
+    return { ...item, values, ...(entry.action === 'setAcl' && current !== null && { isAclOnly: true }) };
+  });
 }
 
 /**
@@ -65,12 +96,7 @@ export async function previewUndo(
     ? (await measureRequiredSteps(undo, (request) => request(client.bulk), signal)).excess
     : null;
   return {
-    items: steps.map(({ planned: { index }, entry: { path }, outcome: { action, reason } }) => ({
-      index,
-      path,
-      action,
-      reason,
-    })),
+    items: toItems(steps),
     total,
     ...(parents.length > 0 && {
       parents: parents.map(({ path, acl }) => ({ path, acl: acl.map(formatAcl).join(',') })),

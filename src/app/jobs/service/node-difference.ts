@@ -4,7 +4,7 @@ import { resolveEnteredPath } from '../../shared/service/entered-path.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { TransferJob, TransferZnodeDetails, TransferSourceOrTarget } from '../contract/jobs.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
-import { readNodeWithDataAndAcl, type NodeWithDataAndAcl } from '../../shared/service/znodes/full-node.ts';
+import { readNodeWithDataAndAcl, toZnodeDetails } from '../../shared/service/znodes/full-node.ts';
 import type { ExportFileSystem } from '../../shared/service/ports.ts';
 import type { OpenFileRegistry } from '../../sources/service/opened-files.ts';
 import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
@@ -108,7 +108,7 @@ async function readLive(
   signal: CancelSignal,
 ): Promise<TransferZnodeDetails | null> {
   const node = await readNodeWithDataAndAcl(connections.get(connectionId).client.bulk, path, signal);
-  return node === null ? null : toZnodeForTransferUi(node);
+  return node === null ? null : toZnodeDetails(node);
 }
 
 async function readFromFile(
@@ -124,27 +124,8 @@ async function readFromFile(
   let parent: NodeRecord | undefined;
   for await (const batch of checked.records()) {
     const found = batch.find((record) => record.implied !== true && toKey(record.path) === toKey(path));
-    if (found !== undefined) return toZnodeForTransferUi(found);
+    if (found !== undefined) return toZnodeDetails(found);
     parent ??= batch.find((record) => record.path === path);
   }
-  return parent === undefined ? null : toZnodeForTransferUi(parent);
-}
-
-/** Converts a znode to the form that is sent to the UI. */
-export function toZnodeForTransferUi({
-  data,
-  acl,
-  aclMasked,
-  kind,
-  ttlMs,
-  stat,
-}: NodeWithDataAndAcl | NodeRecord): TransferZnodeDetails {
-  return {
-    data: asArrayBufferBytesOrNull(data),
-    acl: acl === null ? null : acl.map(({ perms, id }) => ({ perms, id: { ...id } })),
-    aclMasked,
-    kind,
-    ttlMs,
-    stat,
-  };
+  return parent === undefined ? null : toZnodeDetails(parent);
 }

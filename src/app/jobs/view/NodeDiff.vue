@@ -40,6 +40,8 @@ const {
   origins?: readonly (ValueOrigin | undefined)[] | undefined;
   setting?: SettingToReveal | undefined;
   showsCounters?: boolean | undefined;
+  /** Whether the data was not read, because only the ACL changes. */
+  isAclOnly?: boolean | undefined;
 }>();
 const { t } = useText();
 const { bytes, milliseconds } = useFormat();
@@ -105,6 +107,7 @@ const omittedAcl = computed(() =>
     <CustomFormatStatus v-if="custom.status.value" v-bind="custom.status.value" />
     <p v-if="diff.remark.value" class="text-note">{{ diff.remark.value }}</p>
     <DiffFrame
+      v-if="!isAclOnly"
       :class="{ filled: diff.difference.value.texts.some(Boolean) }"
       :diff="diff"
       :before-label="labels.a"
@@ -117,7 +120,11 @@ const omittedAcl = computed(() =>
       <slot />
     </DiffFrame>
     <div v-if="showsAcls" class="acls" :class="{ differ: acls.a !== acls.b }">
-      <p class="caption">{{ t('jobs.compare.acl') }}</p>
+      <template v-if="isAclOnly">
+        <p>{{ labelA }}</p>
+        <p>{{ labelB }}</p>
+      </template>
+      <p v-else class="caption">{{ t('jobs.compare.acl') }}</p>
       <pre class="mono">{{ acls.a }}</pre>
       <pre class="mono" :class="{ widens: mayWidenAccess }">{{ acls.b }}</pre>
     </div>

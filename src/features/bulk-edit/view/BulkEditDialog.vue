@@ -6,13 +6,12 @@
  * If another client modifies a znode after the preview, the user sees the new diff before that znode is written. On a
  * production connection, the user must confirm by typing the connection name.
  */
-import { computed, ref, watch } from 'vue';
+import { computed, watch } from 'vue';
 import { comparePathsNaturally } from '#core/model/natural-order.ts';
-import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '#app/shared/view/base/row-selection.ts';
+import { EMPTY_ROW_SELECTION, type RowSelection } from '#app/shared/view/base/row-selection.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { MAX_BULK_EDIT_NODES, type BulkEditState, type BulkWriteResult } from './store.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
-import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
@@ -22,7 +21,7 @@ import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import type { ZnodesSelectedFromSearch } from '#app/shared/view/stores/dialogs.ts';
 import FilterPreviewNotes from '#app/shared/view/components/patterns/FilterPreviewNotes.vue';
 import { isPreviewOfChangedZnode, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
-import BulkEditPreview from './BulkEditPreview.vue';
+import ChangePreview from '#app/compare/view/ChangePreview.vue';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
 import { getProductionConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
@@ -54,26 +53,50 @@ const access = useZnodeEditRestrictions(
   () => '/',
 );
 const leftOut = defineModel<RowSelection>('leftOut', { default: () => EMPTY_ROW_SELECTION });
-const showSecrets = ref<boolean>(false);
 
-const sortedNodes = computed(() => {
+const changes = computed(() => {
   const flaggedPaths = new Set([...state.late, ...state.uncertain, ...state.refused.map(({ path }) => path)]);
   const rank = (node: Node | SkippedNodePreview): number =>
     flaggedPaths.has(node.path) ? 0 : isPreviewOfChangedZnode(node) ? 1 : 2;
-  return nodes.toSorted((a, b) => rank(a) - rank(b) || comparePathsNaturally(a.path, b.path));
+  return nodes
+    .toSorted((a, b) => rank(a) - rank(b) || comparePathsNaturally(a.path, b.path))
+    .map((node) => {
+      if (!isPreviewOfChangedZnode(node)) return { node, path: node.path, action: 'leave' as const };
+      const { path, details, getPair, isAclOnly } = node;
+      return { node, path, action: 'change' as const, details, getPair, isAclOnly };
+    });
 });
+
+function describe({ node }: (typeof changes.value)[number]) {
+  if (!isPreviewOfChangedZnode(node))
+    return { text: node.stays ? t(`bulkEdit.stays.${node.stays}`) : '', tone: 'muted' };
+  if (state.late.includes(node.path)) return { text: t('bulkEdit.readAgain'), tone: 'text-warning' };
+  if (leftOut.value.names.has(node.path)) return { text: t('bulkEdit.leftOut'), tone: 'muted' };
+  if (node.widensAccess) return { text: t('bulkEdit.widens'), tone: 'text-warning' };
+  return { text: count('bulkEdit.changes', node.changeCount), tone: '' };
+}
+
 const includedNodes = computed(() =>
   nodes.filter((node): node is Node => isPreviewOfChangedZnode(node) && !leftOut.value.names.has(node.path)),
 );
-function excludePaths(paths: readonly string[]): void {
+function checkPaths(paths: readonly string[], isChecked: boolean): void {
   if (paths.length === 0) return;
-  leftOut.value = { anchor: null, names: new Set([...leftOut.value.names, ...paths]) };
+  const names = new Set(leftOut.value.names);
+  for (const path of paths) names[isChecked ? 'delete' : 'add'](path);
+  leftOut.value = { anchor: null, names };
 }
 watch(
   () => state.refused,
-  (refused) => excludePaths(refused.flatMap(({ path }) => path ?? [])),
+  (refused) =>
+    checkPaths(
+      refused.flatMap(({ path }) => path ?? []),
+      false,
+    ),
 );
-watch(() => state.uncertain, excludePaths);
+watch(
+  () => state.uncertain,
+  (paths) => checkPaths(paths, false),
+);
 const alerts = computed(() =>
   (
     [
@@ -140,32 +163,27 @@ async function apply(closing: AbortSignal): Promise<boolean> {
       <HistorySpaceWarning
         :bytes="includedNodes.reduce((sum, { stat }) => sum + estimateUndoBytes(1, stat.dataLength), 0)"
       />
-      <div class="sum">
-        <p role="status">
-          {{
-            state.busy === 'reading'
-              ? t('common.loading')
-              : count('bulkEdit.sum', nodes.length, { taken: includedNodes.length })
-          }}
-        </p>
-        <Checkbox v-if="of === 'values'" v-model="showSecrets" :label="t('value.secrets.show')" />
-      </div>
-      <BulkEditPreview
+      <p class="muted" role="status">
+        {{
+          state.busy === 'reading'
+            ? t('common.loading')
+            : count('bulkEdit.sum', nodes.length, { taken: includedNodes.length })
+        }}
+      </p>
+      <ChangePreview
+        class="preview"
         :connection-id="connectionId"
-        :nodes="sortedNodes"
-        :left-out="leftOut.names"
-        :late="state.late"
-        :revealed="showSecrets || of === 'acls'"
-        @toggle="leftOut = toggleRowSelection(leftOut, $event)"
+        :changes="changes"
+        :describe="describe"
+        :excluded="leftOut.names"
+        @check="checkPaths"
       />
     </template>
   </FormDialog>
 </template>
 
 <style scoped>
-.sum {
-  display: flex;
-  justify-content: space-between;
-  color: var(--text-muted);
+.preview {
+  height: clamp(240px, 100vh - 460px, 520px);
 }
 </style>

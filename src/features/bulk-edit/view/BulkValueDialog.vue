@@ -15,7 +15,10 @@ import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import BulkEditDialog from './BulkEditDialog.vue';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
+import { createSettingsLister } from '#app/compare/view/previewed-changes.ts';
 import {
+  addSettings,
+  isPreviewOfChangedZnode,
   createCachingValueDecoder,
   previewValueEdit,
   type SkippedNodePreview,
@@ -95,8 +98,10 @@ const isPreviewing = ref<boolean>(false);
 const previewRunner = new LatestOnlyTaskRunner();
 function* previewAll(current: ValueEditFn | null, bytesMax: number): TimeSlicedTask<typeof nodes.value> {
   const previews: (ValueChangePreview | SkippedNodePreview)[] = [];
+  const listSettings = createSettingsLister();
   for (const node of state.nodes) {
-    previews.push(yield* previewValueEdit(node, current, bytesMax, decode));
+    const preview = yield* previewValueEdit(node, current, bytesMax, decode);
+    previews.push(isPreviewOfChangedZnode(preview) ? yield* addSettings(preview, listSettings) : preview);
     yield;
   }
   return previews;

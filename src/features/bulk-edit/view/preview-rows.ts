@@ -2,38 +2,37 @@
 
 import type { BulkEditNode } from '../contract.ts';
 import { widensAccess } from '#core/model/acl-comparison.ts';
-import { equalAcls, formatAcl, type Acl } from '#core/model/acl.ts';
-import type { Stat } from '#core/model/stat.ts';
+import { equalAcls, type Acl } from '#core/model/acl.ts';
+import { getKindFromStat, type Stat } from '#core/model/stat.ts';
 import {
   MAX_BULK_DECODED_VALUE_BYTES,
   reencodeValueLayers,
   decodeValueLayers,
   type DecodedValue,
 } from '#core/values/decode-value.ts';
-import type { Excerpt } from '#core/values/excerpt.ts';
 import type { TimeSlicedTask } from '#core/tasks/time-slicer.ts';
 import { applyTextSplices } from '#core/values/text-splices.ts';
 import { returnNullOnValueError } from '#core/values/value-error.ts';
 import { isTextEncodingLayer } from '#app/values/view/layered-value.ts';
 import { encodeUtf8Text, decodeUtf8Text } from '#app/values/view/utf8-text.ts';
 import type { FieldEditProblem, ValueEditFn } from '#app/values/view/value-edits.ts';
-import { createChangeExcerpts, type ChangeExcerpts } from './change-excerpts.ts';
+import type { createSettingsLister, PreviewedChange } from '#app/compare/view/previewed-changes.ts';
 
 /** The limit on the total decoded size of all values in one preview. */
 export const MAX_PREVIEW_DECODED_BYTES = 32 * 1024 * 1024;
 
-export interface NodeChangePreview {
-  readonly path: string;
+export interface NodeChangePreview extends Omit<PreviewedChange, 'action'> {
   readonly stat: Stat;
-  /** The number of changed places in this znode. The diff for each place is computed only when it scrolls into view. */
+  /** The number of changed places in this znode. */
   readonly changeCount: number;
   /** Whether the new ACL grants more than the old one. A change of data does not have this field. */
   readonly widensAccess?: boolean;
-  readonly getDiff: (index: number, isMasked: boolean) => ChangeExcerpts;
 }
 
 export interface ValueChangePreview extends NodeChangePreview {
   readonly data: Uint8Array<ArrayBuffer>;
+  /** Whether one change replaces the whole text, apart from the padding of base64. */
+  readonly replacesAll: boolean;
   /** Returns the decoded value before and after the edit. */
   readonly getTexts: () => { readonly previous: string; readonly text: string };
 }
@@ -60,6 +59,10 @@ export const isPreviewOfChangedZnode = <C extends NodeChangePreview>(node: C | S
   'changeCount' in node;
 
 type ValueNode = Extract<BulkEditNode, { kind: 'value' }>;
+
+/** A bulk edit reads either the data or the ACL. An empty ACL on both sides is not shown. */
+const toDetails = (stat: Stat) =>
+  ({ data: null, acl: [] as Acl[], aclMasked: false, kind: getKindFromStat(stat), ttlMs: null, stat }) as const;
 
 /**
  * Returns a function that decodes each value once and caches the result. The function stops decoding once the total
@@ -103,14 +106,9 @@ export function* previewValueEdit(
     return decodedPreview;
   // The decoded text has no match, so also try the edit on the base64 text itself. Accept that result only if the whole
   // text matches, because replacing a part of base64 text would corrupt the value.
-  const storedPreview = yield* previewContentEdit(
-    node,
-    { layers: [], bytes: outermost.outer, stopped: null },
-    edit,
-    bytesMax,
-  );
-  const firstDiff = isPreviewOfChangedZnode(storedPreview) ? storedPreview.getDiff(0, false).goes : null;
-  return firstDiff?.before === '' && /^=*$/.test(firstDiff.after) ? storedPreview : decodedPreview;
+  const stored = { layers: [], bytes: outermost.outer, stopped: null };
+  const storedPreview = yield* previewContentEdit(node, stored, edit, bytesMax);
+  return isPreviewOfChangedZnode(storedPreview) && storedPreview.replacesAll ? storedPreview : decodedPreview;
 }
 
 /**
@@ -138,7 +136,7 @@ function createLazyEncoder(
 }
 
 function* previewContentEdit(
-  { path, stat }: ValueNode,
+  { path, stat, data }: ValueNode,
   decoded: DecodedValue,
   edit: ValueEditFn | null,
   bytesMax: number,
@@ -177,7 +175,8 @@ function* previewContentEdit(
       return stored();
     },
     getTexts: () => ({ previous: text, text: applyTextSplices(text, splices) }),
-    getDiff: createChangeExcerpts(path, text, splices),
+    replacesAll: splices[0]?.start === 0 && /^=*\s*$/.test(text.slice(splices[0].end)),
+    getPair: () => ({ a: { ...toDetails(stat), data }, b: { ...toDetails(stat), data: stored(), stat: null } }),
   };
 }
 
@@ -185,19 +184,24 @@ export function previewAclChange(node: BulkEditNode, acl: readonly Acl[]): NodeC
   const { path } = node;
   if (node.kind !== 'acl') return { path, stays: node.kind === 'value' ? null : node.kind };
   if (equalAcls(node.acl, acl)) return { path, stays: 'same' };
-  /** Highlights the entries that only the first ACL has, and appends the entries that both ACLs have. */
-  const markDifferences = (one: readonly string[], other: readonly string[]): Excerpt => ({
-    before: '',
-    match: one.filter((entry) => !other.includes(entry)).join(' '),
-    after: ` ${one.filter((entry) => other.includes(entry)).join(' ')}`,
-  });
-  const old = node.acl.map(formatAcl);
-  const next = acl.map(formatAcl);
+
+  const now = { ...toDetails(node.stat), acl: node.acl };
   return {
     path,
     stat: node.stat,
     changeCount: 1,
     widensAccess: widensAccess(node.acl, acl),
-    getDiff: () => ({ goes: markDifferences(old, next), comes: markDifferences(next, old) }),
+    isAclOnly: true,
+    getPair: () => ({ a: now, b: { ...now, acl: [...acl] } }),
   };
+}
+
+/** Adds the changed settings. It copies no `data`, which would compress the value. */
+export function* addSettings(
+  preview: ValueChangePreview,
+  listSettings: ReturnType<typeof createSettingsLister>,
+): TimeSlicedTask<ValueChangePreview> {
+  const { previous, text } = preview.getTexts();
+  const details = yield* listSettings(preview.path, encodeUtf8Text(previous, false), encodeUtf8Text(text, false));
+  return Object.assign(preview, { details });
 }

@@ -1,6 +1,6 @@
 /** Wraps a tree that was rebuilt from a data directory, so that transfer jobs and tree scans can read it. */
 
-import { toZnodeForTransferUi } from '#app/jobs/service/node-difference.ts';
+import { toZnodeDetails } from '#app/shared/service/znodes/full-node.ts';
 import type { PlatformAdapters } from '#app/shared/service/ports.ts';
 import type { HistoricalTree } from '#app/sources/service/source-provider.ts';
 import { getZnodeKindFromEphemeralOwner } from '../core/node-history.ts';
@@ -19,7 +19,7 @@ export function toHistoricalTree(
       const node = replayed.tree.node(path);
       return node === undefined
         ? null
-        : toZnodeForTransferUi({
+        : toZnodeDetails({
             ...node,
             ...getZnodeKindFromEphemeralOwner(node.ephemeralOwner),
             path,

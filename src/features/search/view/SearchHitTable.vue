@@ -160,7 +160,7 @@ const groupNeighbours = computed(() => {
       </span>
     </template>
     <template #found="{ row }">
-      <HighlightedText v-if="'excerpt' in row && row.excerpt" variant="found" :text="maskExcerpt(row, row.excerpt)" />
+      <HighlightedText v-if="'excerpt' in row && row.excerpt" :text="maskExcerpt(row, row.excerpt)" />
     </template>
   </VirtualTable>
 </template>

@@ -8,8 +8,8 @@ import type { ValueComparer } from '#core/transfer/values/ports.ts';
 import {
   createPatchComparer,
   createRowComparer,
-  MAX_LISTED_SETTINGS_OF_ZNODE,
 } from '#core/transfer/values/value-comparers.ts';
+import { MAX_LISTED_SETTINGS_OF_ZNODE } from '#core/values/fields/setting-rows.ts';
 
 type Value = string | Uint8Array;
 const toBytes = (value: Value): Uint8Array => new Uint8Array(Buffer.from(value));

@@ -6,6 +6,8 @@ import { hasMaskedDigest } from '#core/model/acl.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import { getKindFromStat, type Stat } from '#core/model/stat.ts';
 import type { NodeRecord } from '#core/transfer/record.ts';
+import type { TransferZnodeDetails } from '#app/jobs/contract/jobs.ts';
+import { asArrayBufferBytesOrNull } from '../util/plain-bytes.ts';
 
 export type NodeWithDataAndAcl = Pick<NodeRecord, 'data' | 'acl' | 'aclMasked' | 'kind' | 'ttlMs'> & {
   readonly stat: Stat;
@@ -46,4 +48,23 @@ export async function readNodeWithDataAndAcl(
     if (error instanceof KeeperError && error.code === 'NoNode') return null;
     throw error;
   }
+}
+
+/** Converts a znode to the form that is sent to the UI. */
+export function toZnodeDetails({
+  data,
+  acl,
+  aclMasked,
+  kind,
+  ttlMs,
+  stat,
+}: Pick<NodeRecord, keyof NodeWithDataAndAcl>): TransferZnodeDetails {
+  return {
+    data: asArrayBufferBytesOrNull(data),
+    acl: acl === null ? null : acl.map(({ perms, id }) => ({ perms, id: { ...id } })),
+    aclMasked,
+    kind,
+    ttlMs,
+    stat,
+  };
 }

@@ -4,11 +4,7 @@ import { parseFilter } from '#core/filter/parse-filter.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { fuzzyMatchPaths } from '#app/tree/view/path-field/fuzzy-paths.ts';
 import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
-import {
-  isPreviewOfChangedZnode,
-  previewValueEdit,
-  type ValueChangePreview,
-} from '#features/bulk-edit/view/preview-rows.ts';
+import { isPreviewOfChangedZnode, previewValueEdit } from '#features/bulk-edit/view/preview-rows.ts';
 import { createSetFieldEdit } from '#features/bulk-edit/view/set-field-edit.ts';
 import { toBulkEditSelection, formatSearchHitsAsCsv } from '#features/search/view/hit-rows.ts';
 import { layOutTreemap } from '#features/search/view/space/treemap-layout.ts';
@@ -88,29 +84,6 @@ describe('a bulk edit', () => {
     ['unparsable', '{"a":', createSetFieldEdit('a', '1', true)],
     ['tooLarge', 'a', createTextReplaceEdit('a', '汉'.repeat(400))],
   ])('skips a value with the reason %s', (reason, value, edit) => expect(applyEdit(value, edit)).toBe(reason));
-});
-
-test.each([
-  [
-    'host=db-7 password=hunter2',
-    createTextReplaceEdit('db-7', 'b'),
-    'host=|db-7| password=••••••',
-    'host=|b| password=••••••',
-  ],
-  ['password=hunter2', createTextReplaceEdit('nt', 'x'), 'password=|••••••|', 'password=|••••••|'],
-  ['secrets:\n  db: hunter2\n', createTextReplaceEdit('db', 'sql'), '  |db|: ••••••', '  |sql|: ••••••'],
-  ['token: |\n  one\n  hunter2\n', createTextReplaceEdit('2', '3'), '  |••••••|', '  |••••••|'],
-  ['password=hunter2', createTextReplaceEdit('password', 'pin'), '|password|=••••••', '|pin|=••••••'],
-  ['secrets:\n  a: b\n', createSetFieldEdit('secrets.db', 'hunter2', true), '||', '|  db: ••••••|'],
-  ['a=1\nb=1', createTextReplaceEdit('1', '234'), 'b=|1|', 'b=|234|'],
-])('the preview of the last change in %j masks the secrets of the whole value', (value, edit, goes, comes) => {
-  const node = { kind: 'value', path: '/a', stat: {} as Stat, data: new Uint8Array(Buffer.from(value)) } as const;
-  const preview = runSlicedTaskWithoutPausing(previewValueEdit(node, edit, 1_000)) as ValueChangePreview;
-  const format = (isMasked: boolean) =>
-    Object.values(preview.getDiff(preview.changeCount - 1, isMasked)).map((side) => Object.values(side).join('|'));
-
-  expect(format(true)).toEqual([goes, comes]);
-  expect(format(false).join()).not.toContain('•');
 });
 
 test('the excerpt of a znode that is a secret as a whole is one mask', () => {

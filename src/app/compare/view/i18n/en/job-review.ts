@@ -127,6 +127,7 @@ export const jobReviewMessages = {
     both: 'Remove {n} {n|setting|settings}, and change {changed} and the ACL',
   },
   now: 'Now',
+  afterwards: 'Afterwards',
   inSnapshot: 'In the snapshot',
   ifSelected: 'If selected',
   inSource: 'In the source',

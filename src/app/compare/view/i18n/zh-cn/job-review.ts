@@ -117,6 +117,7 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
     both: '删除 {n} 个配置项，修改 {changed} 个配置项和 ACL',
   },
   now: '当前',
+  afterwards: '变更后',
   inSnapshot: '快照中',
   ifSelected: '若选中',
   inSource: '源中',

@@ -93,7 +93,6 @@ export const historyMessages = {
   redoText: 'Makes {n} undone {n|change|changes} again.',
   redoCount: 'Redo {n} {n|change|changes}',
   redoFailed: 'Could not start the redo',
-  preview: 'Undo preview',
   previewActions: {
     create: 'Recreate',
     change: 'Restore',

@@ -84,7 +84,6 @@ export const historyMessages: TranslationOf<typeof enHistory> = {
   redoText: '重新执行 {n} 项已撤销的变更。',
   redoCount: '重做 {n} 项变更',
   redoFailed: '无法启动重做任务',
-  preview: '撤销结果预览',
   previewActions: { create: '重建', change: '恢复', remove: '删除', same: '无需变更', leave: '跳过', fail: '失败' },
   previewCut: '已预览 {total} 项变更中的 {checked} 项，其余将在撤销时检查。',
   previewFailed: '无法预览撤销结果',

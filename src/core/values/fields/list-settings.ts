@@ -3,8 +3,8 @@
 import { KEY_STEP } from '../../model/ignored-fields.ts';
 import { WHOLE_VALUE_REASONS, type ListedSetting, type ValueDetails } from '../../model/value-details.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
-import { decodeValueForTextEditing } from '../../values/editable-text.ts';
-import { diffSettings, type SettingDifference, type SettingValue } from '../../values/fields/diff-settings.ts';
+import { decodeValueForTextEditing } from '../editable-text.ts';
+import { diffSettings, type SettingDifference, type SettingValue } from './diff-settings.ts';
 import {
   findSecretsOfValue,
   listSecrets,
@@ -12,8 +12,8 @@ import {
   sliceMasked,
   type MaskableText,
   type MaskedZnode,
-} from '../../values/maskable-text.ts';
-import { SECRET_MASK } from '../../values/secrets.ts';
+} from '../maskable-text.ts';
+import { SECRET_MASK } from '../secrets.ts';
 
 const WORD = /[\p{L}\p{N}]+/gu;
 /** The dashes of YAML's list items count, as in `  - id: shop`. */

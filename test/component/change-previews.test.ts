@@ -1,0 +1,82 @@
+/** The previews of an undo and of a bulk edit, in the table of Compare. */
+
+import { describe, expect, test, vi } from 'vitest';
+import { h } from 'vue';
+import UndoDialog from '#app/activity/view/UndoDialog.vue';
+import BulkValueDialog from '#features/bulk-edit/view/BulkValueDialog.vue';
+import '#features/bulk-edit/view/register.ts';
+import { click, fill, waitFor, waitForText } from './support/controls.ts';
+import { checkRows, createSides, findRow, listNames, listRows, listSelected } from './support/differences.ts';
+
+vi.mock('#app/jobs/view/NodeDiff.vue', () => ({ __esModule: true, default: { render: () => null } }));
+// happy-dom has no workers.
+vi.mock('#features/bulk-edit/view/confirm-syntax.ts', () => ({ confirmNewSyntaxErrors: () => Promise.resolve(true) }));
+// happy-dom has no layout, so a list would render only its first rows.
+vi.mock('#app/shared/view/components/patterns/table-rows.ts', async (importOriginal) => ({
+  ...(await importOriginal<object>()),
+  VIRTUAL_ROW_PX: { normal: 1, dense: 1 },
+}));
+
+const VALUES = { n10: 'host: db-7\npool: 5\n', n9: '<host>db-7</host>', n2: 'db-7' };
+/** The rows are sorted like the tree. */
+const NAMES = ['/b/n2', '/b/n9', '/b/n10', 'host'];
+
+const listValues = () =>
+  listRows().map((row) => [...row.querySelectorAll('.side.value')].map((cell) => cell.textContent).join(' → '));
+
+async function openBulkEdit(values: Record<string, string>, find: string, replacement: string) {
+  const znodes = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, [null, value] as const]));
+  const sides = await createSides(znodes, { environment: 'development' });
+  const paths = Object.keys(values).map((name) => `/b/${name}`);
+  await sides.show(() => h(BulkValueDialog, { connectionId: sides.connectionId, paths }));
+  await fill('Find', find);
+  await fill('Replace with', replacement);
+  await waitForText(`${paths.length} of ${paths.length} `);
+  return sides;
+}
+
+describe('a bulk edit', () => {
+  test('lists the settings and values, and only a checkbox excludes a znode', async () => {
+    const { read } = await openBulkEdit(VALUES, 'db-7', 'db-8');
+    await waitFor(() =>
+      expect(listValues()).toEqual(['db-7 → db-8', '<host>db-7</host> → <host>db-8</host>', '', 'db-7 → db-8']),
+    );
+    expect(listNames()).toEqual(NAMES);
+
+    await findRow('/b/n2').trigger('click');
+    await checkRows('host', '/b/n9');
+    expect(listSelected()).toEqual(['/b/n2', '/b/n10']);
+    await click('Change 2 znodes');
+    await waitFor(() => expect([read('/b/n2'), read('/b/n9')]).toEqual(['db-8', VALUES.n9]));
+  });
+
+  test.each([
+    ['password=hunter2\n', 'nt', 'x'],
+    ['password=hunter2\nb=1\n', 'password', 'pin'],
+    ['secrets:\n  db: hunter2\n', 'db', 'sql'],
+    ['token: |\n  one\n  hunter2\n', '2', '3'],
+    ['host=db-7 password=hunter2', 'db-7', 'b'],
+    ['<a><password>hunter2</password></a>', 'password', 'pin'],
+  ])('masks the secret of %j if %j becomes %j', async (value, find, replacement) => {
+    await openBulkEdit({ app: value }, find, replacement);
+    await waitFor(() => expect(listValues().join()).toMatch(/• → |→ .*•|•.* → .*•/));
+    expect(document.querySelector('.difference-table')?.innerHTML).not.toMatch(/hu(nt|x)er/);
+  });
+});
+
+test('an undo lists the settings that it restores, but is one choice', async () => {
+  const { harness, show, connectionId, read } = await openBulkEdit(VALUES, 'db-7', 'db-8');
+  await click('Change 3 znodes');
+  await waitFor(() => expect(read('/b/n2')).toBe('db-8'));
+  const listOperations = () =>
+    harness.call('history.list', { profileId: null, path: null, below: true, from: 0, count: 1 });
+  const operation = (await listOperations()).operations[0]!;
+
+  document.querySelector('.difference-table')?.remove();
+  await show(() => h(UndoDialog, { connectionId, operation, indexes: null }));
+  await waitFor(() =>
+    expect(listValues()).toEqual(['db-8 → db-7', '<host>db-8</host> → <host>db-7</host>', '', 'db-8 → db-7']),
+  );
+  expect(listNames()).toEqual(NAMES);
+  expect(document.querySelector('.difference-table .check')).toBeNull();
+});
