@@ -42,14 +42,14 @@ test('a digest user that was typed but not added keeps the dialog from writing',
 });
 
 test.each([
-  ['narrows', 'world:anyone:cdrwa', ['neutral', 'neutral']],
-  ['widens', 'world:anyone:cdra', ['neutral', 'widens']],
-])('a change that %s access is coloured accordingly', async (_, acl, variants) => {
+  ['narrows', 'world:anyone:cdrwa', '1 change'],
+  ['widens', 'world:anyone:cdra', 'widens access'],
+])('a change that %s access is marked accordingly', async (_, acl, note) => {
   const { connectionId, create, showDialog } = await openWindow();
   create('/a', acl);
   await showDialog({ kind: 'changeAcls', connectionId, paths: ['/a'] });
   await click(/write perm/i);
-  await waitFor(() =>
-    expect([...document.querySelectorAll('mark')].map(({ className }) => className)).toEqual(variants),
-  );
+  await waitFor(() => expect(document.querySelector('.difference-table [role=option]')?.textContent).toContain(note));
+  await waitFor(() => expect(document.querySelectorAll('.acls pre')).toHaveLength(2));
+  expect(document.querySelector('.acls .widens') !== null).toBe(note === 'widens access');
 });

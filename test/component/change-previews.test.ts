@@ -8,7 +8,6 @@ import '#features/bulk-edit/view/register.ts';
 import { click, fill, waitFor, waitForText } from './support/controls.ts';
 import { checkRows, createSides, findRow, listNames, listRows, listSelected } from './support/differences.ts';
 
-vi.mock('#app/jobs/view/NodeDiff.vue', () => ({ __esModule: true, default: { render: () => null } }));
 // happy-dom has no workers.
 vi.mock('#features/bulk-edit/view/confirm-syntax.ts', () => ({ confirmNewSyntaxErrors: () => Promise.resolve(true) }));
 // happy-dom has no layout, so a list would render only its first rows.

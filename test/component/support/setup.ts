@@ -13,6 +13,10 @@ vi.mock('#app/values/view/editor/MonacoEditor.vue', () => ({
   __esModule: true,
   default: { inheritAttrs: false, render: () => null, methods: { flush: () => undefined } },
 }));
+vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
+  __esModule: true,
+  default: { inheritAttrs: false, render: () => null },
+}));
 
 // Node 25 and later have their own localStorage, which needs a file. Vitest does not replace it with that of happy-dom.
 Object.defineProperty(globalThis, 'localStorage', { value: new Storage(), configurable: true });
