@@ -31,14 +31,17 @@ import { isSelectable, predictZnode } from './review-selection.ts';
 import { formatReviewTitle, formatSourceSideLabel, getReviewKind, isUncomparedRow } from './review-text.ts';
 import ReviewFooter from './ReviewFooter.vue';
 import ReviewStatus from './ReviewStatus.vue';
+import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useReviewsStore, type ReviewRequest } from '#app/jobs/view/stores/reviews.ts';
 import { useReviewApply } from './use-review-apply.ts';
 import { useReviewPreview } from './use-review-preview.ts';
 
 const MIN_ROWS_FOR_FILTER = 8;
+const MAX_NODES_FOR_VALUES = 2_000;
 
 const { subject, request } = defineProps<{ subject: string; request: ReviewRequest }>();
 const { t } = useText();
+const jobs = useJobsStore();
 const reviews = useReviewsStore();
 const work = computed(() => request.work);
 const state = useReviewPreview(() => work.value);
@@ -64,6 +67,14 @@ const columns = computed(() => (shown.value ? listReviewColumns(shown.value, lis
 const isFullyCompared = computed(
   () => countUncompared(shown.value?.job.warnings) === 0 && (work.value.kind === 'move' || work.value.removeExtra),
 );
+
+/** Other values cost requests, so they are read only if their cells would look empty beside those of settings. */
+const readValues = computed(() => {
+  const { job, shownRows = [] } = shown.value ?? {};
+  if (job === undefined || job.nodes > MAX_NODES_FOR_VALUES) return undefined;
+  const hasSettings = shownRows.some(({ review }) => review?.values?.settings?.length);
+  return hasSettings ? ({ path }: CompareRow) => jobs.difference(job.jobId, path) : undefined;
+});
 
 /** A znode of which only parts are selected has its own plan, through which the diff shows the result. */
 function getDiffProps({ path, item }: CompareRow, listingId: string) {
@@ -161,6 +172,7 @@ function goBack(): void {
         :hides-rows="!shown"
         :sides="sides"
         :notes="columns"
+        :read-values="readValues"
         :is-locked="busy"
       >
         <template #diff="{ row }">
