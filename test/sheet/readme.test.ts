@@ -28,6 +28,7 @@ import { IDLE_CALLBACK_POLYFILL, saveScreenshot, type SheetWindow } from './capt
 /** A picture of the editor area is then about as wide as a README on GitHub, so its text keeps its size. */
 const WINDOW = { width: 1200, height: 680 };
 const TREE_WIDTH_PX = 250;
+const REVIEW_HEIGHT_PX = 520;
 /** The time for a view to redraw after its language has changed. */
 const REDRAW_MS = 700;
 const DATABASE = '/config/app/database.properties';
@@ -146,7 +147,12 @@ test('snapshot', async () => {
   await review.getByRole('option', { name: 'logging.yaml' }).click();
   await waitForText('debug', review.locator('.view-lines'));
   await page.mouse.move(0, 0);
-  await captureView('snapshot', 385);
+
+  // The footer is at the bottom of the view, so the window is made shorter instead of cropped.
+  const view = (await page.locator('.editor-group > .view').boundingBox())!;
+  await page.setViewportSize({ ...WINDOW, height: Math.round(WINDOW.height - view.height) + REVIEW_HEIGHT_PX });
+  await captureView('snapshot', REVIEW_HEIGHT_PX);
+  await page.setViewportSize(WINDOW);
 });
 
 test('local-ensemble', async () => {
