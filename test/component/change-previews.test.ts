@@ -1,22 +1,11 @@
 /** The previews of an undo and of a bulk edit, in the table of Compare. */
 
-import { describe, expect, test, vi } from 'vitest';
-import { h } from 'vue';
-import UndoDialog from '#app/activity/view/UndoDialog.vue';
-import BulkValueDialog from '#features/bulk-edit/view/BulkValueDialog.vue';
-import '#features/bulk-edit/view/register.ts';
+import { describe, expect, test } from 'vitest';
+import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { click, fill, waitFor, waitForText } from './support/controls.ts';
 import { checkRows, createSides, findRow, listNames, listRows, listSelected } from './support/differences.ts';
 
-// happy-dom has no workers.
-vi.mock('#features/bulk-edit/view/confirm-syntax.ts', () => ({ confirmNewSyntaxErrors: () => Promise.resolve(true) }));
-// happy-dom has no layout, so a list would render only its first rows.
-vi.mock('#app/shared/view/components/patterns/table-rows.ts', async (importOriginal) => ({
-  ...(await importOriginal<object>()),
-  VIRTUAL_ROW_PX: { normal: 1, dense: 1 },
-}));
-
-const VALUES = { n10: 'host: db-7\npool: 5\n', n9: '<host>db-7</host>', n2: 'db-7' };
+const VALUES = { n10: '{"host": "db-7", "pool": 5}', n9: '<host>db-7</host>', n2: 'db-7' };
 /** The rows are sorted like the tree. */
 const NAMES = ['/b/n2', '/b/n9', '/b/n10', 'host'];
 
@@ -27,7 +16,7 @@ async function openBulkEdit(values: Record<string, string>, find: string, replac
   const znodes = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, [null, value] as const]));
   const sides = await createSides(znodes, { environment: 'development' });
   const paths = Object.keys(values).map((name) => `/b/${name}`);
-  await sides.show(() => h(BulkValueDialog, { connectionId: sides.connectionId, paths }));
+  await sides.showDialog({ kind: 'changeValues', connectionId: sides.connectionId, paths });
   await fill('Find', find);
   await fill('Replace with', replacement);
   await waitForText(`${paths.length} of ${paths.length} `);
@@ -38,7 +27,7 @@ describe('a bulk edit', () => {
   test('lists the settings and values, and only a checkbox excludes a znode', async () => {
     const { read } = await openBulkEdit(VALUES, 'db-7', 'db-8');
     await waitFor(() =>
-      expect(listValues()).toEqual(['db-7 → db-8', '<host>db-7</host> → <host>db-8</host>', '', 'db-7 → db-8']),
+      expect(listValues()).toEqual(['db-7 → db-8', '<host>db-7</host> → <host>db-8</host>', '', '"db-7" → "db-8"']),
     );
     expect(listNames()).toEqual(NAMES);
 
@@ -64,17 +53,17 @@ describe('a bulk edit', () => {
 });
 
 test('an undo lists the settings that it restores, but is one choice', async () => {
-  const { harness, show, connectionId, read } = await openBulkEdit(VALUES, 'db-7', 'db-8');
+  const { harness, connectionId, read } = await openBulkEdit(VALUES, 'db-7', 'db-8');
   await click('Change 3 znodes');
   await waitFor(() => expect(read('/b/n2')).toBe('db-8'));
   const listOperations = () =>
     harness.call('history.list', { profileId: null, path: null, below: true, from: 0, count: 1 });
   const operation = (await listOperations()).operations[0]!;
 
-  document.querySelector('.difference-table')?.remove();
-  await show(() => h(UndoDialog, { connectionId, operation, indexes: null }));
+  await waitFor(() => expect(listRows()).toEqual([]));
+  useDialogsStore().open({ kind: 'undo', connectionId, operation, indexes: null });
   await waitFor(() =>
-    expect(listValues()).toEqual(['db-8 → db-7', '<host>db-8</host> → <host>db-7</host>', '', 'db-8 → db-7']),
+    expect(listValues()).toEqual(['db-8 → db-7', '<host>db-8</host> → <host>db-7</host>', '', '"db-8" → "db-7"']),
   );
   expect(listNames()).toEqual(NAMES);
   expect(document.querySelector('.difference-table .check')).toBeNull();

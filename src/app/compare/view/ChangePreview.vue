@@ -1,7 +1,6 @@
 <script setup lang="ts" generic="Change extends PreviewedChange">
 /** The differences of an undo or a bulk edit, inside its dialog. A znode shows its settings, but is one choice. */
-import { computed } from 'vue';
-import NodeDiff from '../../jobs/view/NodeDiff.vue';
+import { computed, defineAsyncComponent } from 'vue';
 import type { TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { listShownRows, type CompareRow } from './compare-rows.ts';
@@ -12,6 +11,8 @@ import DifferenceView from './DifferenceView.vue';
 import type { PreviewedChange } from './previewed-changes.ts';
 import type { TickChange } from './row-selection.ts';
 import { useZnodeRows } from './use-difference-rows.ts';
+
+const NodeDiff = defineAsyncComponent(() => import('../../jobs/view/NodeDiff.vue'));
 
 const {
   connectionId,

@@ -22,9 +22,7 @@ export function toHistoricalTree(
         : toZnodeDetails({
             ...node,
             ...getZnodeKindFromEphemeralOwner(node.ephemeralOwner),
-            path,
             aclMasked: false,
-            changed: false,
             stat: replayed.tree.stat(path) ?? null,
           });
     },
