@@ -50,9 +50,8 @@ const slots = defineSlots<Record<string, RowSlot> & { part?: RowSlot }>();
 const { t } = useText();
 
 const checkState = computed(() => {
-  const states = checkStateOf ? rows.map(checkStateOf) : [];
-  if (states.every((state) => state === undefined || state === 'none')) return 'none';
-  return rows.some((row, at) => (states[at] ?? 'all') !== 'all' && isInSelectAll?.(row) !== false) ? 'some' : 'all';
+  if (!checkStateOf || rows.every((row) => (checkStateOf(row) ?? 'none') === 'none')) return 'none';
+  return rows.some((row) => (checkStateOf(row) ?? 'all') !== 'all' && isInSelectAll?.(row) !== false) ? 'some' : 'all';
 });
 const allColumns = computed((): VirtualTableColumn<Row>[] => [
   {

@@ -38,12 +38,15 @@ export function useZnodeRows({ items, sides, expected, keepsZnodesWhole }: Diffe
   const app = useAppStore();
   const formats = useCustomFormatsStore();
   return computed(() => {
+    // Reactive reads are too slow to repeat for each row.
+    const bothSides = sides();
+    const { hideSecrets } = app.settings;
     const rules: RowRules = {
       expected: expected?.() ?? NOTHING_EXPECTED,
       keepsWhole: keepsZnodesWhole?.() === true,
       hasCustomFormat: (path) =>
-        listValueOrigins(sides(), path).some((each) => each && formats.find(each.connectionId, each.path)),
-      isMasked: (path) => app.settings.hideSecrets && isSecretOnAnySide(sides(), path),
+        listValueOrigins(bothSides, path).some((each) => each && formats.find(each.connectionId, each.path)),
+      isMasked: (path) => hideSecrets && isSecretOnAnySide(bothSides, path),
     };
     return items().map((item) => createZnodeRow(item, rules));
   });

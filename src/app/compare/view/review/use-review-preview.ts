@@ -4,6 +4,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import { comparePathsNaturally } from '#core/model/natural-order.ts';
 import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
+import { nextTask } from '#app/shared/view/base/time-slicing.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
@@ -13,6 +14,9 @@ import { useDifferenceRows, type DifferenceRows } from '../use-difference-rows.t
 import { findChangedRows, listShownRows, preselectRows, type ReviewRow } from './review-selection.ts';
 import { describeReviewSides } from './review-text.ts';
 import { runPreview, useSelectionPlan, type FinishedPreview } from './use-selection-plan.ts';
+
+/** A longer list first appears in several tasks, so that it does not block the window. */
+const MAX_ROWS_IN_ONE_TASK = 2_000;
 
 export interface ReviewListing extends FinishedPreview {
   readonly shownRows: readonly ReviewRow[];
@@ -45,11 +49,13 @@ function useListing(getWork: () => ReviewableJobSpec) {
     return ids.some((id) => id !== path && cleared.has(id)) ? ids.filter((id) => !cleared.has(id)) : [path];
   }
 
-  function show(next: FinishedPreview): void {
+  async function show(next: FinishedPreview, signal: AbortSignal): Promise<void> {
     const planId = getPlanId(next.work);
     // What the user has cleared does not carry over to a plan or from one.
     const last = listing.value && getPlanId(listing.value.work) === planId ? listing.value : null;
     if (last === null) cleared.clear();
+    // An earlier list has ticks that the user could change meanwhile.
+    const pauses = listing.value === null && next.rows.length > MAX_ROWS_IN_ONE_TASK;
     const isRefresh = last?.work === next.work && last.job.state === 'done';
     const earlier = last && { rows: last.rows, selected: new Set(list.selected.value.keys()), cleared, isRefresh };
     const paths =
@@ -67,9 +73,13 @@ function useListing(getWork: () => ReviewableJobSpec) {
     const shownRows = listShownRows(next.rows, next.work.kind).toSorted((a, b) =>
       comparePathsNaturally(a.path, b.path),
     );
+    if (pauses) await nextTask();
+    if (signal.aborted) return;
+
     listing.value = { ...next, shownRows, changed };
     list.forgetMarked();
     list.noteMarked(next.rows);
+    if (pauses) await nextTask();
     list.ticks.value = { ids: new Set([...paths].flatMap(listUnclearedIds)), own: new Set(own.map(({ id }) => id)) };
   }
 
@@ -139,7 +149,7 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
     const work = getWork();
     await load(async (signal) => {
       const [next] = await Promise.all([runPreview(work, signal, (id) => (jobId.value = id)), formats.whenLoaded()]);
-      if (!signal.aborted) show(next);
+      if (!signal.aborted) await show(next, signal);
     });
   }
 

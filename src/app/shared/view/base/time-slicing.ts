@@ -64,7 +64,7 @@ export class LatestOnlyTaskRunner {
 }
 
 /** Waits for the next event loop turn. A timer is too slow: it waits 4 ms, or a second in a hidden page. */
-function nextTask(): Promise<void> {
+export function nextTask(): Promise<void> {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = () => resolve(port1.close());
