@@ -5,10 +5,7 @@ import { runSlicedTaskWithoutPausing as run } from '#core/tasks/time-slicer.ts';
 import type { NodeRecord } from '#core/transfer/record.ts';
 import { copyStoredSettings } from '#core/transfer/values/copy-settings.ts';
 import type { ValueComparer } from '#core/transfer/values/ports.ts';
-import {
-  createPatchComparer,
-  createRowComparer,
-} from '#core/transfer/values/value-comparers.ts';
+import { createPatchComparer, createRowComparer } from '#core/transfer/values/value-comparers.ts';
 import { MAX_LISTED_SETTINGS_OF_ZNODE } from '#core/values/fields/setting-rows.ts';
 
 type Value = string | Uint8Array;
