@@ -113,7 +113,7 @@ export function* resolveCostlyPatterns(
   if ('of' in filter) {
     const of: NodeFilter[] = [];
     for (const each of filter.of) of.push(yield* resolveCostlyPatterns(each, node, context));
-    return of.every((each, at) => each === filter.of[at]) ? filter : ({ ...filter, of } as NodeFilter);
+    return of.every((each, at) => each === filter.of[at]) ? filter : ({ on: filter.on, of } as NodeFilter);
   }
 
   if (filter.on === 'field' && filter.keyword === 'field') {

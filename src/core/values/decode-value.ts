@@ -40,14 +40,16 @@ export interface DecodeValueOptions {
   /** The exact layers to decode, outermost first. This disables automatic detection. */
   readonly layers?: readonly ValueLayerName[] | undefined;
   readonly bytesMax?: number | undefined;
+  /** Whether the stored bytes are plain text, if the caller has decoded them already. */
+  readonly isText?: boolean;
 }
 
 /** Decodes as many of a value's encoding layers (such as gzip) as possible. Never throws. */
 export function decodeValueLayers(
   stored: Uint8Array,
-  { layers: requested, bytesMax = MAX_DECODED_VALUE_BYTES }: DecodeValueOptions = {},
+  { layers: requested, bytesMax = MAX_DECODED_VALUE_BYTES, isText }: DecodeValueOptions = {},
 ): DecodedValue {
-  if (requested === undefined) return detectLayers(stored, bytesMax, 0);
+  if (requested === undefined) return detectLayers(stored, bytesMax, 0, isText);
   const layers: DetectedValueLayer[] = [];
   let bytes = stored;
   for (const name of requested) {
@@ -77,7 +79,12 @@ const toLayerError = (name: ValueLayerName, { fault }: ValueError, bytesMax: num
  * Detects the encoding layers of a value, such as compression. It first checks for headers. It then tries the
  * formats that have no magic number, and finally guesses the character encoding.
  */
-function detectLayers(bytes: Uint8Array, bytesMax: number, depth: number): DecodedValue {
+function detectLayers(
+  bytes: Uint8Array,
+  bytesMax: number,
+  depth: number,
+  isText = tryDecodePlainText(bytes) !== null,
+): DecodedValue {
   const undecoded = { layers: [], bytes, stopped: null };
   const scalarNames = SCALAR_NAMES.filter((name) => VALUE_LAYER_CODECS[name].isLikely?.(bytes));
   const scalar = decodeInnermostLayer(scalarNames, bytes, bytesMax, depth);
@@ -85,7 +92,6 @@ function detectLayers(bytes: Uint8Array, bytesMax: number, depth: number): Decod
   const magicMatch = VALUE_LAYER_NAMES.find(
     (name) => VALUE_LAYER_CODECS[name].magic !== undefined && hasMagicBytes(bytes, VALUE_LAYER_CODECS[name].magic),
   );
-  const isText = tryDecodePlainText(bytes) !== null;
   for (const name of magicMatch === undefined || isText
     ? VALUE_LAYER_NAMES.filter((other) => VALUE_LAYER_CODECS[other].mayMatch?.(bytes, isText))
     : [magicMatch]) {

@@ -32,10 +32,13 @@ export interface MaskRules {
   readonly isReadable: (found: FoundSecret) => boolean;
 }
 
-/** A text without any of these has no secret that it shows by itself, so most texts need no further scan. */
-const SECRET_HINT = new RegExp(`${NAME_HINT.source}|${FORM_HINT.source}`, 'i');
+/**
+ * A text without any of these has no secret that it shows by itself, so most texts need no further scan. Joined into
+ * one pattern, they would take longer.
+ */
+const SECRET_HINTS = [NAME_HINT, new RegExp(FORM_HINT, 'i')];
 
-export const mayContainSecret = (text: string): boolean => SECRET_HINT.test(text);
+export const mayContainSecret = (text: string): boolean => SECRET_HINTS.some((hint) => hint.test(text));
 
 /**
  * Returns the ranges of the secrets in a text, sorted and without overlaps. Without `rules`, they are for redaction.

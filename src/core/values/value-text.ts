@@ -22,10 +22,11 @@ export interface DecodedValueText {
 }
 
 /** Decodes a value's layers and converts the content to text. Never throws. */
-export function decodeValueAsText(stored: Uint8Array, options: DecodeValueOptions = {}): DecodedValueText {
-  const opened = decodeValueLayers(stored, options);
+export function decodeValueAsText(stored: Uint8Array, { layers, bytesMax }: DecodeValueOptions = {}): DecodedValueText {
+  const storedText = tryDecodePlainText(stored);
+  const opened = decodeValueLayers(stored, { layers, bytesMax, isText: storedText !== null });
   const labels = opened.layers.map(({ name }) => VALUE_LAYER_CODECS[name].label);
-  const text = tryDecodePlainText(opened.bytes);
+  const text = opened.bytes === stored ? storedText : tryDecodePlainText(opened.bytes);
   const binary = text === null && opened.stopped === null ? decodeBinaryValueAsJson(opened.bytes) : null;
   return binary === null
     ? { opened, text, reader: null, labels }
