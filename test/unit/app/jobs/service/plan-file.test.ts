@@ -1,0 +1,44 @@
+/** Tests the file of a saved plan. */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { formatPlanFile, parsePlanFile } from '#app/jobs/service/plan-file.ts';
+import { MAX_PLAN_ZNODES } from '#core/transfer/saved-plan/plan.ts';
+
+const SAMPLE = readFileSync(join(import.meta.dirname, '../../../../vectors/stored/67dd30ed/release.plan'), 'utf8');
+const parse = (text: string) => parsePlanFile(text, 'release.plan');
+
+test('a stored plan of version 1 opens whole', () => {
+  const plan = parse(SAMPLE);
+  expect(plan.znodes.map(({ action }) => action)).toEqual(['update', 'update', 'create', 'delete']);
+  expect(formatPlanFile(plan)).toBe(SAMPLE);
+});
+
+test('a plan that is cut at any character is refused', () => {
+  for (let end = 0; end < SAMPLE.trimEnd().length; end++)
+    expect(() => parse(SAMPLE.slice(0, end))).toThrow(/is incomplete|is not a plan/);
+});
+
+test.each([
+  ['an alias', SAMPLE.replace("old: '10'", "old: &a '10'").replace("new: '20'", 'new: *a'), /alias/i],
+  ['a znode twice', SAMPLE.replace('/s/flag', '/s/old'), /lists \/s\/old twice/],
+])('a plan with %s is refused', (_, text, error) => {
+  expect(() => parse(text)).toThrow(error);
+});
+
+test.each(['no', '010', '~', ' x ', 'a: b # c', '', 'one\n  two\n\n', '"q"'])(
+  'the value %j is read as written',
+  (value) => {
+    const znodes = [{ path: '/s', action: 'update', settings: [{ key: value, new: value }] }] as const;
+    expect(parse(formatPlanFile({ ...parse(SAMPLE), znodes })).znodes).toEqual(znodes);
+  },
+);
+
+test('a plan with too many znodes is refused', () => {
+  const znodes = Array.from({ length: MAX_PLAN_ZNODES + 1 }, (_, at) => ({
+    path: `/${at}`,
+    action: 'delete' as const,
+  }));
+  expect(() => parse(formatPlanFile({ ...parse(SAMPLE), znodes }))).toThrow('at most 10,000 znodes');
+});
