@@ -4,7 +4,7 @@ import { areAclsEquivalent, maskDigestHashes } from '../../model/acl-comparison.
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import type { NodeRecord } from '../record.ts';
 import { copyStoredSettings } from '../values/copy-settings.ts';
-import { listSettings } from '../values/list-settings.ts';
+import { listSettings } from '../../values/fields/list-settings.ts';
 import { changesData, type ValueChange } from '../values/map-pairs.ts';
 import { toMaskedZnode } from '../values/masked-znode.ts';
 import type { SecretPathTest } from '../values/ports.ts';
