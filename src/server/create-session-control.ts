@@ -16,6 +16,7 @@ export interface SessionControlDeps {
   readonly requests: ClientRequestHandler;
   /** This is true on a leader and on a standalone server. */
   readonly expiresGlobalSessions: boolean;
+  readonly leaderEpoch: number | null;
 }
 
 export function createSessionControl(deps: SessionControlDeps): SessionControl {
@@ -36,6 +37,7 @@ export function createSessionControl(deps: SessionControlDeps): SessionControl {
   }
 
   return {
+    leaderEpoch: deps.leaderEpoch,
     listGlobalSessions: () => Array.from(database.sessions.entries(), ([session]) => session),
     canExpire: (session) =>
       sessions.local?.has(session) === true || (expiresGlobalSessions && database.sessions.has(session)),
@@ -53,6 +55,9 @@ export function createSessionControl(deps: SessionControlDeps): SessionControl {
         if (connection?.ended === false)
           yield { session: connection.sessionId, kind: toWatchKind(watch), path: watch.path };
       }
+    },
+    *listConnectionWatches(connection) {
+      for (const watch of watches.listByConnection(connection)) yield { kind: toWatchKind(watch), path: watch.path };
     },
   };
 }

@@ -41,6 +41,8 @@ export interface HousekeepingDeps {
   readonly tree: TreeReader;
   /** Returns the session ids that own ephemeral znodes but are not known as sessions. */
   readonly ownersWithoutSession: () => readonly bigint[];
+  /** Reports the delay until the next search for idle connections. */
+  readonly onSweep?: (delayMs: number) => void;
   readonly stats: ServerStats;
   readonly snapshots: DataDirStorage;
   readonly logs: DataDirStorage;
@@ -107,10 +109,12 @@ export class ServerHousekeeping {
     );
   }
 
-  #armSweep(delayMs: number): void {
+  #armSweep(idleMs: number): void {
+    const delayMs = Math.max(MIN_SWEEP_INTERVAL_MS, idleMs);
+    this.#deps.onSweep?.(delayMs);
     this.#timers.set(
       'sockets',
-      this.#deps.clock.after(Math.max(MIN_SWEEP_INTERVAL_MS, delayMs), () => {
+      this.#deps.clock.after(delayMs, () => {
         if (!this.#stopped) this.#armSweep(this.#closeIdleConnections());
       }),
     );

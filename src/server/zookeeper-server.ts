@@ -83,6 +83,8 @@ export interface RoleSpecificServerOptions {
    * limit.
    */
   readonly voters?: () => number;
+  /** It is set only on a leader. */
+  readonly leaderEpoch?: number;
   /**
    * Whether LocalSessionUpgrader preprocesses the requests of this server's own clients. This is true on ensemble
    * members.
@@ -111,6 +113,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
   readonly #eagerAccess: AccessControl | null;
   readonly #voters: (() => number) | undefined;
   readonly #expiresGlobalSessions: boolean;
+  readonly #leaderEpoch: number | null;
   #stopping = false;
 
   /** @throws ConfigError for an invalid JAAS file, unavailable MD5, or an unknown enforced auth scheme. */
@@ -125,6 +128,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
     this.#readOnly = role.readOnly ?? false;
     this.#voters = role.voters;
     this.#expiresGlobalSessions = role.expires !== null;
+    this.#leaderEpoch = role.leaderEpoch ?? null;
 
     const access = createAccessControl(environment, settings, deps.config);
     this.#eagerAccess = role.checksAclsEarly === true ? access : null;
@@ -170,6 +174,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
         watches: this.#watches,
         requests: this.#requests,
         expiresGlobalSessions: this.#expiresGlobalSessions,
+        leaderEpoch: this.#leaderEpoch,
       }),
     );
     this.#housekeeping.start();
@@ -375,7 +380,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
 
   #makeHousekeeping(expires: SessionExpiryQueue | null): ServerHousekeeping {
     const {
-      environment: { clock, logger, snapshots, logs },
+      environment: { clock, logger, snapshots, logs, recorder },
       connections,
       stats,
       config,
@@ -385,6 +390,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
     const { sessionlessTimeoutMs, containerCheckMs, containerDeletesPerMinute, containerNeverUsedMs, extendedTypes } =
       settings;
     const parts = {
+      onSweep: (delayMs: number) => recorder?.onSweep(delayMs),
       clock,
       logger,
       snapshots,

@@ -62,6 +62,8 @@ const NO_LOCAL_ENSEMBLES: SessionSockets = {
   listEnsembles: () => Promise.resolve([]),
   send: () => Promise.resolve(null),
   isRunning: () => Promise.resolve(false),
+  stampSaved: () => Promise.resolve(null),
+  readSaved: () => Promise.resolve(null),
 };
 
 export function createTestServices(ports: TestBackendPorts): AppServices {

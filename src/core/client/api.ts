@@ -56,6 +56,12 @@ export interface ClientOptions {
   readonly auth?: readonly AuthInfo[];
   /** The SASL login that runs first on every connection. A rejected login ends the client. */
   readonly sasl?: SaslLogin | undefined;
+  /**
+   * Whether the session is Zooscope's own, and not one of the user's clients.
+   *
+   * @internal
+   */
+  readonly isZooscope?: boolean;
   /** An existing session to resume. If the password is wrong, the client ends in the `expired` state. */
   readonly session?: { readonly id: bigint; readonly password: Uint8Array };
   /** Whether to try the servers in the given order instead of a random order. Defaults to false. */

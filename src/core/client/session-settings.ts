@@ -9,6 +9,7 @@ export interface SessionSettings {
   readonly connectTimeoutMs: number | null;
   readonly canBeReadOnly: boolean;
   readonly prefersWritable?: boolean;
+  readonly isZooscope?: boolean;
   /** Whether every connection starts with a SASL login. */
   readonly logsIn: boolean;
   /** The time that a login may take in addition to the connect timeout. */

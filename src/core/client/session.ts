@@ -6,6 +6,8 @@
  * Every phase change is validated. An established session keeps its id and password until it ends.
  */
 
+import { isLoopback } from '../model/server-address.ts';
+import { OWN_SESSION_MARK } from '../wire/own-session-mark.ts';
 import { invariant } from '../base/invariant.ts';
 import type { MessageText } from '../base/keyed-message.ts';
 import { clientMessages } from '../messages/client.ts';
@@ -247,10 +249,17 @@ export class SessionStateMachine {
         timeoutMs: this.#settings.sessionTimeoutMs,
         // Do not resume a session that a read-only server created, because no other server knows it.
         sessionId: this.#confirmed ? this.#sessionId : 0n,
-        password: this.#confirmed ? this.#password : new Uint8Array(SESSION_PASSWORD_BYTES),
+        password: this.#confirmed ? this.#password : this.#getNewSessionPassword(),
         readOnly: this.#settings.canBeReadOnly && !this.#refusals.isPaused(this.#next, nowMs),
       },
     };
+  }
+
+  /** Only a local server reads the mark, so no other host gets it. */
+  #getNewSessionPassword(): Uint8Array {
+    const { isZooscope, servers } = this.#settings;
+    const isMarked = isZooscope === true && servers.every(({ host }) => isLoopback(host));
+    return isMarked ? OWN_SESSION_MARK : new Uint8Array(SESSION_PASSWORD_BYTES);
   }
 
   #onHandshake(response: ConnectResponse, nowMs: number): SessionStateMachineActions {

@@ -3,6 +3,7 @@
  * owner-only socket of the server's data directory, with one line of JSON for a request and one for its reply.
  */
 
+import type { ServerHistory } from './connection-history.ts';
 import { formatJsonLine } from './report-json.ts';
 import type { RecordedConnection, RecordedSession, SessionEventBody, SessionWatch } from './session-timeline.ts';
 import { parseHexId } from './zxid.ts';
@@ -10,7 +11,7 @@ import { parseHexId } from './zxid.ts';
 /** A server can outlive an update of the app, so it ignores requests of any other version. */
 export const SESSION_SOCKET_VERSION = 1;
 
-/** A position in a server's recording. `run` is the time at which the recording began, so a restart changes it. */
+/** A position in a server's recording. `run` is the time at which the recording began, so a lost file changes it. */
 export interface RecordingPosition {
   readonly run: number;
   readonly seq: number;
@@ -52,6 +53,12 @@ export interface SessionSocketCalls {
     readonly watches: readonly (SessionWatch & { readonly session: bigint })[];
     readonly omitted: number;
   };
+  /** Only the `detailed` sessions have their lists of watches. */
+  history: (params: { readonly detailed: readonly { readonly session: bigint }[] }) => ServerHistory;
+  /** Returns the ended sessions that have used a path that contains the text. */
+  findEnded: (params: { readonly text: string }) => { readonly sessions: readonly { readonly session: bigint }[] };
+  /** Announces a kill or a pause, so that the server's file misses nothing. */
+  prepareForSignal: (params: object) => object;
   /** A server that cannot expire the session only notes that its next expiry is forced. */
   expire: (params: { readonly session: bigint }) => { readonly isStarted: boolean };
   disconnect: (params: { readonly session: bigint }) => { readonly wasConnected: boolean };
@@ -77,6 +84,20 @@ export interface RunningEnsemble {
   readonly servers: readonly RunningServer[];
 }
 
+/** The file in which a server keeps its recording. `append` and `replace` throw if the disk fails. */
+export interface RecordingFile {
+  append(chunks: readonly Uint8Array[]): void;
+  /** Replaces the file atomically. */
+  replace(chunks: readonly Uint8Array[]): void;
+  remove(): void;
+}
+
+export interface SavedRecording {
+  readonly bytes: Uint8Array;
+  /** When a parent process last saw the server crash or being killed. That may have been an earlier process. */
+  readonly exitedAtMs: number | null;
+}
+
 /** Gives access to this user's local ensembles. */
 export interface SessionSockets {
   listEnsembles(): Promise<RunningEnsemble[]>;
@@ -84,4 +105,7 @@ export interface SessionSockets {
   send(server: RunningServer, request: string): Promise<string | null>;
   /** Whether the server's process exists. A paused one does, although it does not respond. */
   isRunning(server: RunningServer): Promise<boolean>;
+  /** Returns a text that changes with the server's saved recording, or null if it has none. */
+  stampSaved(server: RunningServer): Promise<string | null>;
+  readSaved(server: RunningServer): Promise<SavedRecording | null>;
 }

@@ -17,8 +17,9 @@ export type WatchKind = (typeof WATCH_KINDS)[number];
  * - `notServing`: the server stopped serving, for an election or a shutdown.
  * - `replaced`: the session has a newer connection.
  * - `server`: the server closed it for another reason, such as a failed login or an invalid packet.
+ * - `killed`: a user killed the server, or it failed.
  */
-export const DISCONNECT_REASONS = ['client', 'forced', 'idle', 'notServing', 'replaced', 'server'] as const;
+export const DISCONNECT_REASONS = ['client', 'forced', 'idle', 'notServing', 'replaced', 'server', 'killed'] as const;
 export type DisconnectReason = (typeof DISCONNECT_REASONS)[number];
 
 /**
@@ -31,8 +32,8 @@ export type SessionEndReason = (typeof SESSION_END_REASONS)[number];
 /**
  * Why events may be missing:
  * - `evicted`: the server dropped older events to make room.
- * - `serverDown`: the server does not respond, so its events cannot be read.
- * - `serverRestarted`: the server lost the events from before its restart.
+ * - `serverDown`: the server was killed or does not respond, so its last events cannot be read.
+ * - `serverRestarted`: the server could not restore the events from before its restart.
  */
 export const GAP_REASONS = ['evicted', 'serverDown', 'serverRestarted'] as const;
 export type GapReason = (typeof GAP_REASONS)[number];
@@ -122,6 +123,8 @@ export interface RecordedConnection {
 
 export interface RecordedSession {
   readonly session: bigint;
+  /** Whether Zooscope has opened the session for itself. */
+  readonly isZooscope: boolean;
   /** It is null if no running server saw the session begin. */
   readonly createdAtMs: number | null;
   /** It is null if the session has not been connected to a running server. */

@@ -13,7 +13,7 @@ import { createDeferred } from '../../core/base/deferred.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { getErrorMessage } from '../../core/base/error-info.ts';
 import { escapeControlCharacters, toSingleLine } from '../../core/model/display-escape.ts';
-import { SessionRecorder } from '../../server/clients/recording/session-recorder.ts';
+import type { SessionRecorder } from '../../server/clients/recording/session-recorder.ts';
 import { answerSessionSocketRequest } from '../../server/clients/recording/session-socket-calls.ts';
 import { ConfigError } from '../../server/config/config-error.ts';
 import { isAuditEnabled } from '../../server/config/server-settings.ts';
@@ -26,7 +26,6 @@ import type { EnsembleConfig } from '../../server/peer/ensemble-config.ts';
 import { StandaloneServer } from '../../server/standalone-server.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { openAuditFile, type AuditFile } from '../../platform/server/audit-file.ts';
-import { createHighResolutionWallClock } from '../../platform/runtime/high-resolution-clock.ts';
 import { nodeJsClock } from '../../platform/runtime/node-clock.ts';
 import { nodeJsMessageDigests } from '../../platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../platform/runtime/node-gzip.ts';
@@ -43,6 +42,7 @@ import { SERVER_HELP_TEXT, parseServerCommandLine, type ServerCommandLine } from
 import { openDataDirectories, type ServerDataDirectories } from './data-directories.ts';
 import { openServerEventStream } from './event-stream.ts';
 import { nodeJsHostInfo } from './host-info.ts';
+import { openRecording, type OpenRecording } from './open-recording.ts';
 import {
   readServerConfiguration,
   readJaasConfig,
@@ -104,12 +104,16 @@ async function runServer(
   const stopped = createDeferred<typeof STOP>();
   const stop = (): void => stopped.settle(STOP);
   const failed = createDeferred<unknown>();
-  const recorder = commandLine.recordsSessions
-    ? new SessionRecorder({ ...nodeJsClock, wallMs: createHighResolutionWallClock() })
+  const dataDir = resolve(config.dataDir);
+  // The recording's file is opened under the lock, whose socket may already have a request by then.
+  const opened = createDeferred<OpenRecording>();
+  const onRequest = commandLine.recordsSessions
+    ? (line: string) => opened.promise.then(({ recorder }) => answerSessionSocketRequest(recorder, line))
     : undefined;
-  const onRequest =
-    recorder && ((line: string) => Promise.resolve().then(() => answerSessionSocketRequest(recorder, line)));
-  const directories = await openDataDirectories(resolve(config.dataDir), resolve(config.dataLogDir), stop, onRequest);
+  const directories = await openDataDirectories(dataDir, resolve(config.dataLogDir), stop, onRequest);
+  const recording = onRequest && (await openRecording(dataDir, logger));
+  if (recording !== undefined) opened.settle(recording);
+  const recorder = recording?.recorder;
   warnAboutRelativeDirs(config, logger);
   const audit = openAudit(config, dirname(directories.logDirectory), logger);
   try {
@@ -136,9 +140,11 @@ async function runServer(
       );
       return EXIT_FAILED;
     }
+    recorder?.onOutage('stopped');
     await server.stop();
     return EXIT_OK;
   } finally {
+    recording?.saver.close();
     audit?.close();
     await directories.release();
   }

@@ -9,9 +9,11 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { appendFileSync, closeSync, openSync, readSync, fstatSync, statSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
+import { dirname } from 'node:path';
 import { KeyedError, type MessageText } from '../../core/base/keyed-message.ts';
 import { rotateLog } from '../files/rotate-log.ts';
 import { checkCanListen } from '../network/listen-exclusively.ts';
+import { noteServerExit } from '../server/recording-files.ts';
 
 const LOOPBACK = '127.0.0.1';
 const LISTEN_TIMEOUT_MS = 20_000;
@@ -136,6 +138,7 @@ export function spawnServerProcess(
         logTail: [readLogTail(server.logFile), note].filter((part) => part !== '').join('\n'),
       };
       const isClean = code === 0 || code === EXIT_TERMINATED || signal === 'SIGTERM';
+      if (!isClean) noteServerExit(dirname(server.logFile));
       logServerExit(server.logFile, isClean, signal ?? `exit code ${code ?? 'unknown'}`);
       onExit(exitInfo);
       resolve();

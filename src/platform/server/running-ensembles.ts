@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, readFile, realpath, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { RunningEnsemble, RunningServer, SessionSockets } from '../../core/model/session-socket.ts';
+import { encodeSocketMessage, SESSION_SOCKET_VERSION, type RunningEnsemble, type RunningServer, type SessionSockets } from '../../core/model/session-socket.ts';
 import {
   findPrivateTempDirectory,
   isInstanceLockHeld,
@@ -15,11 +15,13 @@ import {
   sendToLockHolder,
 } from '../files/instance-lock.ts';
 import { replaceFileAtomically } from '../files/replace-file.ts';
+import { readSavedRecording, stampSavedRecording } from './recording-files.ts';
 
 const FOLDER_NAME = 'running-ensembles';
 const RECORD_VERSION = 1;
 /** A paused server accepts a connection, but never replies. */
 const REPLY_TIMEOUT_MS = 2_000;
+const ANNOUNCEMENT_TIMEOUT_MS = 500;
 
 /** The servers of an ensemble start concurrently and write the same record, so the writes are made one after another. */
 let pendingWrites: Promise<unknown> = Promise.resolve();
@@ -71,7 +73,17 @@ export function createSessionSockets(dataDirectory: string): SessionSockets {
       realpath(dataDir)
         .then(isInstanceLockHeld)
         .catch(() => false),
+    stampSaved: ({ dataDir }) => stampSavedRecording(dataDir),
+    readSaved: ({ dataDir }) => readSavedRecording(dataDir),
   };
+}
+
+/** Lets a server save its last events before it is killed or paused. One that does not record ignores this. */
+export async function announceSignal(dataDir: string): Promise<void> {
+  const request = encodeSocketMessage({ version: SESSION_SOCKET_VERSION, call: 'prepareForSignal', params: {} });
+  await realpath(dataDir)
+    .then((directory) => sendToLockHolder(directory, request, ANNOUNCEMENT_TIMEOUT_MS))
+    .catch(() => null);
 }
 
 /** Skips the files that are unreadable or have another version. */

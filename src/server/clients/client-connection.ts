@@ -63,6 +63,8 @@ export class ClientConnection implements SocketHandler {
   timeoutMs = 0;
   /** Whether the connect request included the read-only flag. If so, the response must include it too. */
   withReadOnly = false;
+  /** Whether the connect request has the mark of Zooscope's own sessions. */
+  isZooscope = false;
   /** True from the connect request until its response. Other requests from the client wait during that time. */
   connecting = false;
   /** The number of accepted requests that have no reply yet. */

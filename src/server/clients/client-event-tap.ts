@@ -67,8 +67,9 @@ export class ClientEventTap {
   }
 
   reply(request: ServerRequest, reply: ReplyToRecord): void {
-    if (request.type === OpCode.ping) return;
     const nowMs = this.#clock.monotonicMs();
+    // A ping is not recorded, but helps to date the start of a pause.
+    if (request.type === OpCode.ping) return void this.#recorder?.nowMs(nowMs);
     this.#recorder?.onReply(request, reply, nowMs, false);
     this.#emit?.({
       kind: 'reply',
@@ -106,8 +107,9 @@ export class ClientEventTap {
   }
 
   connected(connection: ClientConnection, isReconnect: boolean): void {
-    const { sessionId, timeoutMs } = connection;
-    this.#recorder?.onConnected(sessionId, formatRemoteAddress(connection), timeoutMs, isReconnect);
+    const { key, sessionId, timeoutMs, isZooscope } = connection;
+    const address = formatRemoteAddress(connection);
+    this.#recorder?.onConnected(sessionId, { key, address, timeoutMs, isReconnect, isZooscope });
     this.#emit?.({ kind: 'attached', session: formatHexId(sessionId) });
   }
 
@@ -128,7 +130,11 @@ export class ClientEventTap {
   /** Reports a transaction of any server. A closeSession that no client has sent has the cxid 0. */
   applied({ type, sessionId, cxid, zxid }: TxnHeader, changes: readonly TreeChange[]): void {
     if (type === OpCode.createSession) this.#recorder?.onCreated(sessionId);
-    if (type !== OpCode.closeSession) return;
+    if (type !== OpCode.closeSession) {
+      if (changes[0] !== undefined) this.#recorder?.onWriteApplied(sessionId, type, changes[0].path, zxid);
+      return;
+    }
+
     const ephemerals = changes.filter(({ kind }) => kind === 'deleted').map(({ path }) => path);
     this.#recorder?.onEnded(sessionId, cxid === 0, zxid, ephemerals);
   }

@@ -3,6 +3,8 @@
  * requests for processing, and sends each reply to the connection that made the request.
  */
 
+import { areBytesEqual, EMPTY_BYTES } from '#core/base/bytes.ts';
+import { OWN_SESSION_MARK } from '#core/wire/own-session-mark.ts';
 import { encodeUtf8 } from '../../core/base/utf8.ts';
 import type { Clock } from '../../core/base/clock.ts';
 import { ErrorCode } from '../../core/model/error-code.ts';
@@ -238,6 +240,7 @@ export class ClientRequestHandler {
 
     if (decision.kind === 'create') {
       connection.sessionId = sessions.newId();
+      connection.isZooscope = areBytesEqual(request.password ?? EMPTY_BYTES, OWN_SESSION_MARK);
       sessions.local?.open(connection.sessionId, decision.timeoutMs, nowMs);
       connection.connecting = true;
       connection.outstanding++;

@@ -304,6 +304,7 @@ export class LeaderEpochRunner implements LeaderOrLearnerEpoch {
       sessions,
       checksAclsEarly: this.#deps.settings.checksAclsEarly,
       expires: tracker,
+      leaderEpoch: getZxidEpoch(zxid),
       upgradesSessions: true,
       voters: () => configurations.current.verifier.voters.size,
       revalidate: (sessionId, timeoutMs, answer) => answer(this.#revalidate(sessionId, timeoutMs, 0)),

@@ -99,6 +99,7 @@ export async function createCliSessionProvider(
     ...getAttemptTimeoutOption(servers, options.waitMs, sessionTimeoutMs),
     canBeReadOnly,
     prefersWritable: true,
+    isZooscope: true,
     auth: packets,
     scheduler: options.scheduler ?? createScheduler(options.terminal),
     sasl,

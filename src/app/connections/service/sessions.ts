@@ -30,6 +30,7 @@ export function toClientOptions(
     connectTimeoutMs: profile.connectTimeoutMs,
     canBeReadOnly: profile.canBeReadOnly,
     prefersWritable: true,
+    isZooscope: true,
     juteMaxBuffer: profile.juteMaxBuffer,
     auth: credentials.map(toAuthInfo),
     transport: ports.transport,

@@ -31,7 +31,7 @@ import {
   type ServerProcess,
   type SpawnedServerProcess,
 } from '#platform/processes/server-process.ts';
-import { publishRunningEnsemble } from '#platform/server/running-ensembles.ts';
+import { announceSignal, publishRunningEnsemble } from '#platform/server/running-ensembles.ts';
 import { describeServerExit } from '../service/exit-reason.ts';
 import type {
   LocalServerExit,
@@ -168,7 +168,7 @@ class NodeLocalServerManager implements LocalServerManager {
         onExit(exit);
       });
       await started.waitUntilListening();
-      return this.#toProcessHandle(started, clientPort);
+      return this.#toProcessHandle(started, clientPort, getLocalServerPaths(dir, id).dataDir);
     } catch (error) {
       release();
       if (error instanceof ProcessFailedError) throw createStartError(id, startOptions, error);
@@ -195,7 +195,7 @@ class NodeLocalServerManager implements LocalServerManager {
       release();
       onExit(exit);
     });
-    const handle = { ...this.#toProcessHandle(server, found.clientPort), paused: found.paused };
+    const handle = { ...this.#toProcessHandle(server, found.clientPort, getLocalServerPaths(dir, id).dataDir), paused: found.paused };
     // If the process could not be verified to be the server, do not register it with the guard process. The guard kills
     // registered processes by ID, and this ID may now belong to another program.
     if (found.unverified === true) return { ...handle, setStays: () => undefined };
@@ -318,7 +318,7 @@ class NodeLocalServerManager implements LocalServerManager {
     this.#pendingRecordRemovals.set(configFile, done);
   }
 
-  #toProcessHandle(server: ServerProcess, clientPort: number): LocalServerProcess {
+  #toProcessHandle(server: ServerProcess, clientPort: number, dataDir: string): LocalServerProcess {
     const { pid } = server;
     const translateError = async (operation: Promise<void>): Promise<void> => {
       try {
@@ -331,8 +331,8 @@ class NodeLocalServerManager implements LocalServerManager {
       pid,
       clientPort,
       stop: () => translateError(server.stop()),
-      kill: () => translateError(server.kill()),
-      pause: () => translateError(server.pause()),
+      kill: () => translateError(announceSignal(dataDir).then(() => server.kill())),
+      pause: () => translateError(announceSignal(dataDir).then(() => server.pause())),
       resume: () => translateError(server.resume()),
       setStays: (outlivesApp) => this.#guard.setOutlivesApp(pid, outlivesApp),
     };

@@ -30,6 +30,7 @@ export type SessionsOrWhoArguments =
 /** The tasks that only a local ensemble supports. Each verb is the name of its option. */
 export type LocalSessionsTask =
   | { readonly verb: 'follow'; readonly session: bigint | null }
+  | { readonly verb: 'failover' }
   | { readonly verb: 'expire' | 'disconnect'; readonly of: SessionOrOwner };
 
 export interface SessionsCommand {
@@ -43,6 +44,7 @@ interface RawOptions extends RawEnsembleConnectionOptions {
   readonly allEphemerals?: true;
   readonly deep?: true;
   readonly follow?: true;
+  readonly failover?: true;
   readonly session?: bigint;
   readonly expire?: SessionOrOwner;
   readonly disconnect?: SessionOrOwner;
@@ -78,6 +80,7 @@ export function addSessionsCommands(
         "Print the requests and watch events of a local ensemble's clients",
         'zooscope sessions 127.0.0.1:2181 --follow',
       ],
+      ['Show what the latest failover did to each client', 'zooscope sessions 127.0.0.1:2181,127.0.0.1:2182 --failover'],
       [
         'Expire the session that owns an ephemeral znode',
         'zooscope sessions 127.0.0.1:2181 --expire /shop/members/cart',
@@ -110,6 +113,7 @@ function readSessionsTask(options: RawOptions): SessionsCommand['task'] {
   if (follow === true) return { verb: 'follow', session };
   if (session !== null)
     throw new InvalidArgumentError('--session requires --follow. To show one session, use "zooscope who"');
+  if (options.failover === true) return { verb: 'failover' };
   if (expire !== undefined) return { verb: 'expire', of: expire };
   if (disconnect !== undefined) return { verb: 'disconnect', of: disconnect };
   return {
@@ -130,6 +134,10 @@ function createLocalOptions(): Option[] {
     new Option('--session <id>', 'with --follow, print only this session, and exit when it has ended').argParser(
       (text) => parseSessionId(text, 'Expected a session ID, such as 0x1000a1f3c5e0003.'),
     ),
+    new Option(
+      '--failover',
+      "wait until each client of a local ensemble's latest failover has reconnected or ended, and print what it has lost",
+    ).conflicts([...listOptions, 'follow', 'expire', 'disconnect']),
     new Option(
       '--expire <id-or-path>',
       'expire a session of a local ensemble, or the owner of an ephemeral znode, and wait until its ephemeral znodes are gone',

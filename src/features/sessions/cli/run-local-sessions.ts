@@ -1,10 +1,11 @@
-/** Runs `zooscope sessions` with `--follow`, `--expire` or `--disconnect`, which need a local ensemble. */
+/** Runs `zooscope sessions` with `--follow`, `--failover`, `--expire` or `--disconnect`, which need a local ensemble. */
 
 import { formatQuantity } from '#core/base/units.ts';
 import { parseConnectString } from '#core/client/connect-string.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { SessionEvent } from '#core/model/session-timeline.ts';
+import { isLoopback } from '#core/model/server-address.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { abandonOnCancel, cancellableSleep } from '#core/tasks/cancel.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
@@ -15,12 +16,16 @@ import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import { flushOutput } from '#app/shared/cli/output-gate.ts';
 import { describeMissingZnode } from '#app/shared/cli/report-error.ts';
 import { formatSessionEvent } from '../core/event-text.ts';
+import type { Failover } from '../core/failover.ts';
 import { sessionErrors } from '../core/messages.ts';
-import { findRecordedEnsemble, type RecordedEnsemble } from '../service/recorded-ensemble.ts';
+import { findRecordedEnsemble, findUnavailableEnsemble, type RecordedEnsemble } from '../service/recorded-ensemble.ts';
 import type { LocalSessionsTask, SessionOrOwner, SessionsCommand } from './command.ts';
+import { formatFailover } from './format-failover.ts';
 
 const EXIT_OK = 0;
 const POLL_INTERVAL_MS = 100;
+/** A client needs a moment after its reconnect to set its watches again, and after an expiry to open a new session. */
+const SETTLE_MS = 1_500;
 
 const formatTime = (ms: number): string => new Date(ms).toISOString();
 
@@ -34,7 +39,7 @@ export async function runLocalSessionsTask(
   connection: CliEnsembleConnection,
   options: LocalSessionsOptions,
 ): Promise<number> {
-  if (task.verb !== 'follow' && connection.profile?.readOnly === true)
+  if ('of' in task && connection.profile?.readOnly === true)
     throw new UsageError(
       'ReadOnlyConnection',
       `the connection '${connection.profile.name}' is read-only. To allow changes, edit the connection in the app`,
@@ -43,6 +48,7 @@ export async function runLocalSessionsTask(
   try {
     const ensemble = await openRecordedEnsemble(task, connection, options);
     if (task.verb === 'follow') await follow(task.session, ensemble, connection, options);
+    else if (task.verb === 'failover') await printFailover(ensemble, connection, options);
     else await disturb(task.verb, await findTargetSession(task.of, connection), ensemble, options);
     return EXIT_OK;
   } catch (error) {
@@ -54,22 +60,58 @@ export async function runLocalSessionsTask(
 }
 
 async function openRecordedEnsemble(
-  { verb }: LocalSessionsTask,
+  task: LocalSessionsTask,
   connection: CliEnsembleConnection,
   { dataDirectory }: LocalSessionsOptions,
 ): Promise<RecordedEnsemble> {
   const { client, connect, isSessionEstablished } = connection;
-  if (!isSessionEstablished) throw createSessionError(connection);
+  const deps = { sockets: createSessionSockets(dataDirectory), clock: nodeJsClock };
+  const { servers } = parseConnectString(connect);
+  if (!isSessionEstablished) {
+    const mayBeLocal = !('of' in task) && connection.lacksLogin !== true && isDirectLoopback(connection);
+    const unavailable = mayBeLocal ? await findUnavailableEnsemble(deps, servers) : null;
+    if (unavailable === null) throw createSessionError(connection);
+    return unavailable;
+  }
 
-  const ensemble = await findRecordedEnsemble(
-    { sockets: createSessionSockets(dataDirectory), clock: nodeJsClock },
-    { session: client.sessionId, servers: parseConnectString(connect).servers },
-  );
+  const ensemble = await findRecordedEnsemble(deps, { session: client.sessionId, servers });
   if (ensemble !== null) return ensemble;
   throw new UsageError(
     'NotLocal',
-    `--${verb} needs a local ensemble on the embedded engine. ${connect} runs Apache ZooKeeper, or is not an ensemble that you started with the data folder ${dataDirectory}. Start one with "zooscope ensemble --engine embedded" or in the app`,
+    `--${task.verb} needs a local ensemble on the embedded engine. ${connect} runs Apache ZooKeeper, or is not an ensemble that you started with the data folder ${dataDirectory}. Start one with "zooscope ensemble --engine embedded" or in the app`,
   );
+}
+
+/** Behind a tunnel or a proxy, a loopback address is another machine's. */
+const isDirectLoopback = ({ connect, access }: CliEnsembleConnection): boolean =>
+  access !== undefined && !usesTunnelOrProxy(access) && parseConnectString(connect).servers.every(({ host }) => isLoopback(host));
+
+function isSettled({ atMs, clients }: Failover, nowMs: number): boolean {
+  if (clients.some(({ outcome }) => outcome === 'waiting')) return false;
+  return [atMs, ...clients.map(({ settledAtMs }) => settledAtMs ?? 0)].every((ms) => nowMs - ms >= SETTLE_MS);
+}
+
+/** An interrupted command, or one whose ensemble has stopped, prints the report as it is. */
+async function printFailover(
+  ensemble: RecordedEnsemble,
+  { client }: CliEnsembleConnection,
+  { command, stdout, stderr, signal }: LocalSessionsOptions,
+): Promise<void> {
+  await client.close();
+  const startMs = nodeJsClock.wallMs();
+  for (let hasNotified = false; ; await cancellableSleep(nodeJsClock, POLL_INTERVAL_MS)) {
+    // A read waits for a paused server, so its result can be as old as its start.
+    const readAtMs = nodeJsClock.wallMs();
+    const [failover] = await ensemble.listFailovers();
+    if (failover === undefined) throw new UsageError('NoFailover', sessionErrors.noFailover());
+
+    if (isSettled(failover, readAtMs) || signal.aborted || (await ensemble.hasStopped()))
+      return stdout(command.at.json ? toJsonOutputLine({ ...failover }) : formatFailover(failover));
+    if (!hasNotified && readAtMs - startMs > 2 * SETTLE_MS) {
+      hasNotified = true;
+      stderr('zooscope: waiting until each session has reconnected or ended. Press Ctrl-C for the report so far\n');
+    }
+  }
 }
 
 async function findTargetSession(target: SessionOrOwner, { client }: CliEnsembleConnection): Promise<bigint> {

@@ -12,6 +12,7 @@ import {
   type SessionEnd,
   type SessionEndReason,
   type SessionEvent,
+  type SessionWatch,
   type WatchKind,
 } from '#core/model/session-timeline.ts';
 import { formatHexId } from '#core/model/zxid.ts';
@@ -31,6 +32,7 @@ const DISCONNECT_TEXTS: Record<DisconnectReason, string> = {
   notServing: 'the server stopped serving',
   replaced: 'the client opened another connection',
   server: 'the server closed the connection',
+  killed: 'the server was killed',
 };
 
 const END_TEXTS: Record<SessionEndReason, string> = {
@@ -42,7 +44,7 @@ const END_TEXTS: Record<SessionEndReason, string> = {
 
 const GAP_TEXTS: Record<GapReason, string> = {
   evicted: 'the server has dropped older events',
-  serverDown: 'the server does not respond, so its events may be missing',
+  serverDown: 'the server was killed or does not respond, so its last events may be missing',
   serverRestarted: 'the server has restarted, so its earlier events may be missing',
 };
 
@@ -61,6 +63,8 @@ export function formatSessionEvent(
     ...details.map((detail) => `${' '.repeat(prefix.length)} ${detail}`),
   ].join('\n');
 }
+
+export const describeWatch = ({ kind, path }: SessionWatch): string => `${WATCH_NAMES[kind]} on ${escapeForDisplay(path)}`;
 
 const toDetail = (text: string, isFailure = false): string => `${isFailure ? '!' : ' '}   ${text}`;
 const describeOmitted = (count = 0): string[] => (count === 0 ? [] : [toDetail(`(and ${formatCount(count)} more)`)]);
@@ -93,7 +97,7 @@ function describeRequest(request: RecordedRequest): [string, ...string[]] {
   return [
     `${describeOperation(request)}${isReplyLost === true ? ' (the reply was lost with the connection)' : ''}`,
     ...operations.map((operation) => toDetail(describeOperation(operation), isFailedOperation(operation))),
-    ...watches.map(({ kind, path }) => toDetail(`${WATCH_NAMES[kind]} on ${escapeForDisplay(path)}`)),
+    ...watches.map((watch) => toDetail(describeWatch(watch))),
     ...describeOmitted(omitted),
   ];
 }

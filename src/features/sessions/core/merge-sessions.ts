@@ -29,16 +29,22 @@ export function mergeSessions(lists: readonly ServerSessionList[]): RecordedSess
     .sort((a, b) => (a.createdAtMs ?? 0) - (b.createdAtMs ?? 0));
 }
 
+/** Returns the earliest report of a session's end, preferably one with its reason. */
+export function mergeEnds(reported: readonly RecordedSession['end'][]): RecordedSession['end'] {
+  const ends = reported.filter((end) => end !== null).sort((a, b) => a.atMs - b.atMs);
+  return ends.find(({ reason }) => reason !== 'unknown') ?? ends[0] ?? null;
+}
+
 function mergeReports(session: bigint, reports: readonly SessionReport[]): RecordedSession {
   const [createdAtMs = null] = reports.flatMap((report) => report.createdAtMs ?? []).sort((a, b) => a - b);
-  const ends = reports.flatMap((report) => report.end ?? []).sort((a, b) => a.atMs - b.atMs);
-  const end = ends.find(({ reason }) => reason !== 'unknown') ?? ends[0] ?? null;
+  const end = mergeEnds(reports.map((report) => report.end));
   const [latest] = reports
     .flatMap(({ connection, server }) => (connection === null ? [] : [{ ...connection, server }]))
     .sort((a, b) => b.sinceMs - a.sinceMs);
 
   return {
     session,
+    isZooscope: reports.some(({ isZooscope }) => isZooscope),
     createdAtMs,
     connection: latest === undefined ? null : { ...latest, isOpen: latest.isOpen && end === null },
     requests: reports.reduce((sum, { requests }) => sum + requests, 0),

@@ -16,8 +16,10 @@ export const START_OF_TIMELINE: TimelineCursor = { positions: {}, down: [], last
 
 export interface ServerPage {
   readonly server: number;
-  /** It is null if the server did not respond. */
+  /** It is null if the server neither responded nor has saved its recording. */
   readonly page: SessionEventPage | null;
+  /** Set if the page was saved by a server that does not respond, and so may have later events. */
+  readonly isSilent?: boolean;
 }
 
 export interface MergedTimeline {
@@ -61,12 +63,16 @@ export function mergeTimelines(
   }
   ordered.sort((a, b) => a.order - b.order);
 
-  const silent = replies.filter(({ page }) => page === null).map(({ server }) => server);
+  const silent = replies.filter(({ page, isSilent }) => page === null || isSilent === true).map(({ server }) => server);
   const down = silent.filter((server) => mayHaveGaps || cursor.down.includes(server));
-  const downGap = createGap('serverDown', session, ordered[0]?.event.atMs ?? nowMs);
-  const downGaps = down.filter((server) => !cursor.down.includes(server)).map((server) => ({ server, event: downGap }));
+  for (const server of down.filter((each) => !cursor.down.includes(each))) {
+    // The gap follows the events that the server has saved.
+    const at = ordered.findLastIndex((each) => each.server === server) + 1;
+    const atMs = ordered[Math.max(0, at - 1)]?.event.atMs ?? nowMs;
+    ordered.splice(at, 0, { order: atMs, server, event: createGap('serverDown', session, atMs) });
+  }
 
-  const { events, lastEnd } = dropRepeatedEnds([...downGaps, ...ordered].map(toSessionEvent), cursor.lastEnd);
+  const { events, lastEnd } = dropRepeatedEnds(ordered.map(toSessionEvent), cursor.lastEnd);
   return { events, cursor: { positions, down, lastEnd }, hasMore: pages.some((page) => page.hasMore) };
 }
 

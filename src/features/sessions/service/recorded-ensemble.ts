@@ -18,9 +18,12 @@ import {
 import type { RecordedSession, SessionEnd, SessionEvent, SessionWatch } from '#core/model/session-timeline.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
+import { buildFailovers, listSessionsToDetail } from '../core/build-failovers.ts';
+import type { Failover } from '../core/failover.ts';
 import { mergeSessions, type ServerSessionList } from '../core/merge-sessions.ts';
 import { mergeTimelines, START_OF_TIMELINE, type TimelineCursor } from '../core/merge-timelines.ts';
 import { sessionErrors } from '../core/messages.ts';
+import { SavedRecordings } from './saved-recordings.ts';
 
 /** This is longer than `syncLimit`, after which a server that is cut off stops serving. */
 const EXPIRY_TIMEOUT_MS = 15_000;
@@ -51,6 +54,11 @@ export interface TimelinePage {
 type CallName = keyof SessionSocketCalls;
 type CallParams<Name extends CallName> = Parameters<SessionSocketCalls[Name]>[0];
 type CallResult<Name extends CallName> = ReturnType<SessionSocketCalls[Name]>;
+/** With `isSilent`, it is what a server has saved that is running but does not respond. */
+type ReadResult<Name extends CallName> = CallResult<Name> & { readonly server: number; readonly isSilent: boolean };
+
+const encodeRequest = (call: CallName, params: object): string =>
+  encodeSocketMessage({ version: SESSION_SOCKET_VERSION, call, params });
 
 /**
  * Returns the local ensemble that the caller is connected to, or null if it is connected to any other. A port proves
@@ -64,9 +72,26 @@ export async function findRecordedEnsemble(
   for (const running of await deps.sockets.listEnsembles()) {
     if (!running.servers.some(({ clientPort }) => ports.has(clientPort))) continue;
     const ensemble = new RecordedEnsemble(deps, running);
-    if ((await ensemble.findSession(own.session))?.end === null) return ensemble;
+    if (await ensemble.holdsSession(own.session)) return ensemble;
   }
   return null;
+}
+
+/**
+ * Returns the local ensemble on these ports if none of the servers on them is serving. Use it
+ * only to read, and only if no server on these ports has granted one.
+ */
+export async function findUnavailableEnsemble(
+  deps: RecordedEnsembleDeps,
+  servers: readonly { readonly port: number }[],
+): Promise<RecordedEnsemble | null> {
+  const candidates = (await deps.sockets.listEnsembles())
+    .filter((running) => servers.every(({ port }) => running.servers.some(({ clientPort }) => clientPort === port)))
+    .map((running) => new RecordedEnsemble(deps, running));
+  const found: RecordedEnsemble[] = [];
+  for (const ensemble of candidates) if (await ensemble.isRecordedAndDown(servers)) found.push(ensemble);
+  // Stopped ensembles can share their ports.
+  return found.length === 1 ? (found[0] ?? null) : null;
 }
 
 /** Returns whether a serving server has yet to apply the end of the one session in its list. */
@@ -77,10 +102,12 @@ export class RecordedEnsemble {
   readonly directory: string;
   readonly servers: readonly RunningServer[];
   readonly #deps: RecordedEnsembleDeps;
+  readonly #saved: SavedRecordings;
   #stoppedAtMs: number | null = null;
 
   constructor(deps: RecordedEnsembleDeps, { directory, servers }: RunningEnsemble) {
     this.#deps = deps;
+    this.#saved = new SavedRecordings(deps.sockets, deps.clock);
     this.directory = directory;
     this.servers = servers;
   }
@@ -100,12 +127,39 @@ export class RecordedEnsemble {
 
   /** Returns the live and the recently ended sessions, oldest first. */
   async listSessions(): Promise<{ sessions: RecordedSession[]; downServers: number[] }> {
-    const lists = await this.#callAll('sessions', { session: null });
-    return { sessions: mergeSessions(lists), downServers: this.#listMissingServers(lists) };
+    const lists = await this.#readAll('sessions', { session: null });
+    const downServers = this.#listMissingServers(lists.filter(({ isSilent }) => !isSilent));
+    return { sessions: mergeSessions(lists), downServers };
+  }
+
+  /** Returns whether a recording exists, and none of the servers on these ports is serving. */
+  async isRecordedAndDown(addresses: readonly { readonly port: number }[]): Promise<boolean> {
+    const lists = await this.#readAll('sessions', { session: 0n });
+    const serving = this.#selectServers(lists.filter(({ isServing }) => isServing));
+    return lists.length > 0 && !serving.some(({ clientPort }) => addresses.some(({ port }) => port === clientPort));
+  }
+
+  /** Returns the ended sessions that have used a path that contains the text. */
+  async findEndedByPath(text: string): Promise<bigint[]> {
+    const replies = await this.#readAll('findEnded', { text });
+    return [...new Set(replies.flatMap(({ sessions }) => sessions.map(({ session }) => session)))];
+  }
+
+  /** Returns what each recent failover did to the clients, the latest first. */
+  async listFailovers(): Promise<Failover[]> {
+    const outline = await this.#readAll('history', { detailed: [] });
+    const detailed = listSessionsToDetail(outline).map((session) => ({ session }));
+    const histories = detailed.length === 0 ? outline : await this.#readAll('history', { detailed });
+    return buildFailovers(histories, this.servers.length, this.#deps.clock.wallMs());
   }
 
   async findSession(session: bigint): Promise<RecordedSession | undefined> {
-    return mergeSessions(await this.#callAll('sessions', { session }))[0];
+    return mergeSessions(await this.#readAll('sessions', { session }))[0];
+  }
+
+  /** Only a server that responds counts, because a saved recording may be of any age. */
+  async holdsSession(session: bigint): Promise<boolean> {
+    return mergeSessions(await this.#callAll('sessions', { session }))[0]?.end === null;
   }
 
   /** Returns whether the ensemble is serving, and all its serving servers have recorded the end of the session. */
@@ -123,10 +177,10 @@ export class RecordedEnsemble {
   async readTimeline(session: bigint | null, cursorText: string | null): Promise<TimelinePage> {
     const cursor = cursorText === null ? START_OF_TIMELINE : (decodeSocketMessage(cursorText) as TimelineCursor);
     const pages = await Promise.all(
-      this.servers.map(async (server) => ({
-        server: server.id,
-        page: await this.#call(server, 'events', { session, after: cursor.positions[server.id] ?? null }),
-      })),
+      this.servers.map(async (server) => {
+        const page = await this.#read(server, 'events', { session, after: cursor.positions[server.id] ?? null });
+        return { server: server.id, page, isSilent: page?.isSilent === true };
+      }),
     );
     const merged = mergeTimelines(pages, session, cursor, this.#deps.clock.wallMs());
     return { ...merged, cursor: encodeSocketMessage(merged.cursor) };
@@ -200,7 +254,7 @@ export class RecordedEnsemble {
   }
 
   async #listWatches(of: CallParams<'watches'>): Promise<WatchList> {
-    const replies = await this.#callAll('watches', of);
+    const replies = (await this.#readAll('watches', of)).filter(({ isSilent }) => !isSilent);
     return {
       watches: replies.flatMap(({ server, watches }) => watches.map((watch) => ({ ...watch, server }))),
       omitted: replies.reduce((sum, { omitted }) => sum + omitted, 0),
@@ -214,6 +268,27 @@ export class RecordedEnsemble {
 
   #listMissingServers(replies: readonly { readonly server: number }[]): number[] {
     return this.servers.map(({ id }) => id).filter((id) => !replies.some(({ server }) => server === id));
+  }
+
+  /** Returns the replies of the servers that respond or have saved their recording. */
+  async #readAll<Name extends CallName>(call: Name, params: CallParams<Name>): Promise<ReadResult<Name>[]> {
+    const replies = await Promise.all(this.servers.map((server) => this.#read(server, call, params)));
+    return replies.filter((reply) => reply !== null);
+  }
+
+  async #read<Name extends CallName>(
+    server: RunningServer,
+    call: Name,
+    params: CallParams<Name>,
+  ): Promise<ReadResult<Name> | null> {
+    const result = await this.#call(server, call, params);
+    if (result !== null) {
+      this.#saved.release(server);
+      return { ...result, server: server.id, isSilent: false };
+    }
+    const saved = await this.#saved.answer(server, encodeRequest(call, params));
+    if (saved === null) return null;
+    return { ...(decodeSocketMessage(saved.reply) as CallResult<Name>), server: server.id, isSilent: saved.isRunning };
   }
 
   /** Returns the replies of the servers that respond. */
@@ -236,8 +311,7 @@ export class RecordedEnsemble {
     call: Name,
     params: CallParams<Name>,
   ): Promise<CallResult<Name> | null> {
-    const request = encodeSocketMessage({ version: SESSION_SOCKET_VERSION, call, params });
-    const reply = await this.#deps.sockets.send(server, request);
+    const reply = await this.#deps.sockets.send(server, encodeRequest(call, params));
     try {
       return reply === null ? null : (decodeSocketMessage(reply) as CallResult<Name>);
     } catch {

@@ -56,6 +56,8 @@ export function createRecordingHandlers({
     },
     'sessions.timeline': async ({ connectionId, session, cursor }) =>
       (await get(connectionId)).readTimeline(session, cursor),
+    'sessions.failovers': async ({ connectionId }) => (await find(connectionId))?.listFailovers() ?? null,
+    'sessions.findEnded': async ({ connectionId, text }) => (await get(connectionId)).findEndedByPath(text),
     'sessions.currentWatches': async ({ connectionId, session }) =>
       (await get(connectionId)).listSessionWatches(session),
     'sessions.znodeWatches': async ({ connectionId, path }) =>

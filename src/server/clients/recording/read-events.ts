@@ -3,7 +3,8 @@
 import type { NumberedSessionEvent, SessionEventPage, SessionSocketCalls } from '#core/model/session-socket.ts';
 import type { SessionEventBody } from '#core/model/session-timeline.ts';
 import type { EventStamp } from './record-store.ts';
-import type { SessionRecorder, SessionRecording } from './session-recorder.ts';
+import type { SessionRecorder } from './session-recorder.ts';
+import type { SessionRecording } from './session-recording.ts';
 
 const MAX_PAGE_EVENTS = 2_000;
 const EVICTION_GAP: SessionEventBody = { kind: 'gap', reason: 'evicted' };
@@ -42,7 +43,8 @@ export function readEventPage(
   recorder: SessionRecorder,
   { session, after }: Parameters<SessionSocketCalls['events']>[0],
 ): SessionEventPage {
-  const { store, sessions, forgotten, startedAtMs } = recorder;
+  const { store, sessions, state } = recorder;
+  const { forgotten, startedAtMs } = state;
   const afterSeq = after?.run === startedAtMs ? after.seq : 0;
   const selected = session === null ? undefined : sessions.get(session);
 
@@ -68,9 +70,26 @@ export function readEventPage(
   return {
     events: candidates.slice(0, MAX_PAGE_EVENTS).map(toEvent),
     hasMore: candidates.length > MAX_PAGE_EVENTS,
-    latest: { run: startedAtMs, seq: recorder.latestSeq },
+    latest: { run: startedAtMs, seq: state.seq },
     nowMs: recorder.nowMs(),
-    createdAtMs: session === null ? recorder.firstCreatedAtMs : (selected?.createdAtMs ?? null),
+    createdAtMs: session === null ? state.firstCreatedAtMs : (selected?.createdAtMs ?? null),
     isWholeHistory: selected?.isWholeHistory ?? false,
   };
+}
+
+/** Returns the ended sessions that have an event with a path that contains the text, in any case. */
+export function findEndedSessionsByPath({ store, sessions }: SessionRecorder, text: string): bigint[] {
+  const needle = text.toLowerCase();
+  const hasUsedPath = ({ records }: SessionRecording): boolean => {
+    for (const { offset } of store.listRecords(records, 0))
+      if (listPaths(store.decode(offset)).some((path) => path?.toLowerCase().includes(needle) === true)) return true;
+    return false;
+  };
+  return [...sessions.values()].filter((each) => each.end !== null && hasUsedPath(each)).map(({ session }) => session);
+}
+
+function listPaths(event: SessionEventBody): (string | undefined)[] {
+  if (event.kind === 'watchFired') return [event.path];
+  if (event.kind !== 'request') return [];
+  return [event, ...(event.operations ?? []), ...(event.watches ?? [])].map(({ path }) => path);
 }

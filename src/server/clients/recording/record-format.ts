@@ -24,7 +24,7 @@ export const MAX_RECORD_BYTES = 8 * 1024;
 const MAX_TEXT_BYTES = 2 * 1024;
 const TRUNCATED_TEXT_BIT = 0x8000;
 
-export const RecordKind = { request: 0, watchFired: 1, connected: 2, disconnected: 3, rejected: 4 } as const;
+export const RecordKind = { request: 0, watchFired: 1, connected: 2, disconnected: 3, rejected: 4, gap: 5 } as const;
 export type RecordKind = (typeof RecordKind)[keyof typeof RecordKind];
 
 /** The offsets of the fields. */
@@ -65,6 +65,10 @@ export class RecordItem {
     this.textStart = start;
     this.textEnd = end;
     return this;
+  }
+
+  decodeText(): string {
+    return decodeUtf8(this.text.subarray(this.textStart, this.textEnd));
   }
 }
 
@@ -181,6 +185,8 @@ export function decodeRecord(view: DataView, at: number): SessionEventBody {
       return { kind: 'disconnected', reason: DISCONNECT_REASONS[first.code] as DisconnectReason };
     case RecordKind.rejected:
       return { kind: 'rejected', address: first.text };
+    case RecordKind.gap:
+      return { kind: 'gap', reason: 'serverDown' };
   }
 }
 

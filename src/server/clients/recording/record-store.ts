@@ -55,11 +55,35 @@ export class RecordStore {
   /** Completes the writer's record, and appends it to the list. */
   append(list: RecordList, seq: number, atMs: number): void {
     const size = this.writer.finish(seq, atMs);
-    const last = list.blocks.at(-1);
-    const block = last !== undefined && last.end + size <= last.start + BLOCK_BYTES ? last : this.#addBlock(list);
-    this.#bytes.copyWithin(block.end, 0, size);
-    block.lastAt = block.end;
-    block.end += size;
+    this.#bytes.copyWithin(this.#allocate(list, size), 0, size);
+  }
+
+  /** Returns the bytes of the records that follow `afterSeq`. They are valid until the next `append`. */
+  sliceRecords(list: RecordList, afterSeq: number): Uint8Array[] {
+    const view = this.#view;
+    return list.blocks
+      .filter(({ lastAt }) => readRecordSeq(view, lastAt) > afterSeq)
+      .map(({ start, end }) => {
+        let from = start;
+        while (readRecordSeq(view, from) <= afterSeq) from += readRecordSize(view, from);
+        return this.#bytes.subarray(from, end);
+      });
+  }
+
+  /**
+   * Appends what `sliceRecords` has returned.
+   *
+   * @throws RangeError if the bytes are damaged.
+   */
+  restoreRecords(list: RecordList, bytes: Uint8Array, evicted: EventStamp | null): void {
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    for (let at = 0; at < bytes.length;) {
+      const size = readRecordSize(view, at);
+      if (size === 0 || size > MAX_RECORD_BYTES) throw new RangeError('invalid record size');
+      this.#bytes.set(bytes.subarray(at, at + size), this.#allocate(list, size));
+      at += size;
+    }
+    if (evicted !== null && evicted.seq > (list.evicted?.seq ?? 0)) list.evicted = evicted;
   }
 
   /** Frees all records of the list. */
@@ -82,6 +106,15 @@ export class RecordStore {
 
   decode(offset: number): SessionEventBody {
     return decodeRecord(this.#view, offset);
+  }
+
+  /** Returns the offset of a new record. */
+  #allocate(list: RecordList, size: number): number {
+    const last = list.blocks.at(-1);
+    const block = last !== undefined && last.end + size <= last.start + BLOCK_BYTES ? last : this.#addBlock(list);
+    block.lastAt = block.end;
+    block.end += size;
+    return block.lastAt;
   }
 
   #addBlock(list: RecordList): Block {

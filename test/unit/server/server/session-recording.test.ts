@@ -35,6 +35,8 @@ async function start() {
     listEnsembles: () => Promise.resolve([RUNNING]),
     send: (_server, line) => Promise.resolve(answerSessionSocketRequest(harness.recorder, line)),
     isRunning: () => Promise.resolve(true),
+    stampSaved: () => Promise.resolve(null),
+    readSaved: () => Promise.resolve(null),
   };
   const deps = { sockets, clock: nodeJsClock };
   const ensemble = new RecordedEnsemble(deps, RUNNING);
