@@ -176,7 +176,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'Sessions on a local ensemble',
     await page.getByRole('tab', { name: /Local ensemble/ }).click();
   });
 
-  test('a read-only connection asks before it disturbs a session, and a killed server leaves a gap', async () => {
+  test('a read-only connection asks before it disturbs a session, and Cluster reports what a kill did to it', async () => {
     const [ensemble] = await api.call('localEnsemble.list', {});
     const [connection] = await api.call('connections.list', {});
     const [profile] = await api.call('profiles.list', {});
@@ -198,9 +198,43 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'Sessions on a local ensemble',
 
     const { sessions } = (await api.call('sessions.recording', { connectionId: target.connectionId }))!;
     const serverId = sessions.find(({ session }) => session === search.sessionId)!.connection!.server;
+    await search.watch('/shop/config', 'data');
     await api.call('localEnsemble.killServer', { ensembleId: ensemble!.ensembleId, serverId });
-    await waitForEvent(new RegExp(`Gap\\s*Server ${serverId} does not respond`));
-    await captureScreenshotVariants(app, page, 'session-gap');
+
+    await getRailButton('Cluster').click();
+    await page.getByRole('row', { name: new RegExp(`Server ${serverId} killed.*reconnected within`) }).click();
+    const client = page.getByRole('table', { name: 'Clients' }).getByRole('row', { name: /search\s*Kept/ });
+    await client.getByText('/shop/config (data watch)').waitFor();
+    await client.scrollIntoViewIfNeeded();
+    await captureScreenshotVariants(app, page, 'failover-report');
+
+    await client.click();
+    await getEvents().and(page.locator('[aria-selected=true]')).getByText('The server was killed').waitFor();
+    await waitForEvent(/getData\s*\/shop\/config\s*OK\s*data watch/);
+    await page.getByText('2 of 3 servers listed their clients').waitFor();
+    expect(await page.getByText('may still be connected').count()).toBe(0);
+    await captureScreenshotVariants(app, page, 'failover-timeline');
+  });
+
+  test("Zooscope's own sessions are folded, and the filter finds a decimal ID and a path of an ended session", async () => {
+    const client = await startKazoo(connectString);
+    await client.exists('/only/read/once');
+    const filter = page.getByRole('searchbox', { name: 'Filter by host, session or path' });
+    const row = getSessionRow(`0x${client.sessionId.toString(16)}`);
+    await answerWithClicks(getRailButton('Sessions'));
+    await row.waitFor();
+    expect(await getSessionRow('This window').count()).toBe(0);
+    await getButton(/^Show \d+ sessions? of Zooscope$/).click();
+    await getSessionRow('This window').waitFor();
+    await filter.fill(String(client.sessionId));
+    await getSessionRow('This window').waitFor({ state: 'detached' });
+    await row.waitFor();
+
+    await client.close();
+    await page.getByRole('radio', { name: /^Ended/ }).click();
+    await filter.fill('/only/read');
+    await page.getByRole('radio', { name: 'Ended 1' }).waitFor();
+    await row.waitFor();
   });
 
   test('any other server keeps the side pane, which does not warn about listing a few watches', async () => {

@@ -107,6 +107,7 @@ export class ClientEngine {
         connectTimeoutMs: options.connectTimeoutMs ?? null,
         canBeReadOnly: options.canBeReadOnly ?? false,
         prefersWritable: options.prefersWritable ?? false,
+        isZooscope: options.isZooscope ?? false,
         logsIn: this.#sasl !== null,
         loginExtraMs: options.sasl?.extraMs ?? 0,
         resume: options.session ?? null,

@@ -136,6 +136,7 @@ type RequestCode =
   | 'InvalidParams'
   | 'NotANumber'
   | 'NotLocal'
+  | 'NoFailover'
   | 'FormatFailed'
   | 'BadFormat'
   | 'NotUndoable';

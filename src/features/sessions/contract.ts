@@ -86,6 +86,8 @@ export const ClientSession = v.object({
   last: v.nullable(SessionLastSeen),
   /** Whether this is the session of the app's own connection. */
   own: v.boolean(),
+  /** Set for every session of this app, such as that of a console or a job. */
+  isZooscope: v.optional(v.literal(true)),
 });
 export type ClientSession = v.InferOutput<typeof ClientSession>;
 

@@ -4,7 +4,7 @@
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
-import { makeZxid } from '../../core/model/zxid.ts';
+import { getZxidEpoch, makeZxid } from '../../core/model/zxid.ts';
 import type { CancelTimerFn } from '../../core/base/clock.ts';
 import { decodeUtf8 } from '../../core/base/utf8.ts';
 import { OpCode } from '../../core/wire/op-code.ts';

@@ -27,6 +27,7 @@ import { restoreUserWatches } from '../../watches/service/watches-service.ts';
 import { AppLifecycleHooks } from '../../shared/service/hooks.ts';
 import { ServiceRegistry } from '../../shared/service/service-registry.ts';
 import { createSharedProfiles } from '../../connections/service/profiles/shared-profiles.ts';
+import { OwnSessions } from '../../connections/service/own-sessions.ts';
 import { WindowConnections } from '../../connections/service/window-connections.ts';
 import { ChangeWriter } from '../../writes/service/change-writer.ts';
 
@@ -34,6 +35,7 @@ import { ChangeWriter } from '../../writes/service/change-writer.ts';
 export interface SharedBackendServices extends Omit<BackendHandlerDeps, 'start'> {
   readonly events: Event<ServiceEvent>;
   readonly registry: ServiceRegistry;
+  readonly ownSessions: OwnSessions;
 }
 
 /** The services that are needed to open a connection. All others build on them. */
@@ -41,6 +43,7 @@ type CoreServices = Pick<
   SharedBackendServices,
   | 'ports'
   | 'openClient'
+  | 'ownSessions'
   | 'askServer'
   | 'emit'
   | 'notices'
@@ -115,7 +118,8 @@ function listWrittenRoots({ name, payload }: ServiceEvent): string[] {
 
 function createCoreServices(ports: PlatformAdapters, emit: ServiceEventEmitFn, hooks: AppLifecycleHooks): CoreServices {
   const { clock, random, logger, secrets } = ports;
-  const openClient = ports.openClient ?? connectZooKeeper;
+  const ownSessions = new OwnSessions();
+  const openClient: CoreServices['openClient'] = (options) => ownSessions.add((ports.openClient ?? connectZooKeeper)(options));
   const askServer = ports.askServer ?? createFourLetterSender(ports);
 
   const notices = createUserNotificationService(clock, random, logger, emit);
@@ -152,6 +156,7 @@ function createCoreServices(ports: PlatformAdapters, emit: ServiceEventEmitFn, h
   return {
     ports,
     openClient,
+    ownSessions,
     askServer,
     emit,
     notices,

@@ -90,9 +90,6 @@ export async function pollAllServers(
     ...queries,
     current: name === current,
     figures: withMetrics,
-    isProbablyUp:
-      pollState.servers.length === 0 ||
-      pollState.servers.some(({ server, reach }) => server === name && reach === 'up'),
     signal,
   });
 

@@ -41,8 +41,6 @@ export interface StatusQueryDeps extends FourLetterDeps {
   readonly current: boolean;
   /** Whether to fetch metrics with `mntr`. If false, only `srvr` is sent. */
   readonly figures: boolean;
-  /** Whether the server is probably up. `mntr` is then sent without waiting for the reply to `srvr`. */
-  readonly isProbablyUp?: boolean;
   readonly signal: CancelSignal | undefined;
 }
 
@@ -56,13 +54,9 @@ export async function queryServerStatus(server: ServerAddress, deps: StatusQuery
   const emptyStatus = createEmptyStatus(formatServer(server), deps.current, clock.wallMs());
   const startedMs = clock.monotonicMs();
   try {
-    const srvr = sendUnlessRefused(deps, server, 'srvr', signal);
-    let earlyMntr = deps.figures && deps.isProbablyUp === true ? sendUnlessRefused(deps, server, 'mntr', signal) : null;
-    earlyMntr?.catch(() => undefined);
-    let text = await srvr;
+    let text = await sendUnlessRefused(deps, server, 'srvr', signal);
     let roundTripMs = clock.monotonicMs() - startedMs;
     if (text === '') {
-      earlyMntr = null;
       await cancellableSleep(clock, RETRY_DELAY_MS, signal);
       const retryStartedMs = clock.monotonicMs();
       text = await sendUnlessRefused(deps, server, 'srvr', signal);
@@ -77,8 +71,9 @@ export async function queryServerStatus(server: ServerAddress, deps: StatusQuery
         refused: listRefused(server, deps),
         ...describeUnusableReply(text),
       };
+    // `srvr` counts every open connection, so `mntr` must not be in flight at the same time.
     const mntr = deps.figures
-      ? await (earlyMntr ?? sendUnlessRefused(deps, server, 'mntr', signal)).catch(ignoreZooErrorUnlessCancelled)
+      ? await sendUnlessRefused(deps, server, 'mntr', signal).catch(ignoreZooErrorUnlessCancelled)
       : null;
     const details =
       report.product === 'keeper'

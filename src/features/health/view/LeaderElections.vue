@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The Cluster view's list of the leader elections that health monitoring has seen. */
+/** The Cluster view's list of the leader elections that health monitoring has seen, and of a local ensemble's failovers. */
 import { computed, ref } from 'vue';
 import { MS_PER_DAY } from '#core/base/units.ts';
 import { getShortServerName } from '#app/ensemble/core/server-names.ts';
@@ -11,7 +11,11 @@ import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
+import { describeFailoverCause, summarizeFailover } from '../../sessions/view/recording/failover-text.ts';
+import FailoverReport from '../../sessions/view/recording/FailoverReport.vue';
+import { useFailovers } from '../../sessions/view/recording/store.ts';
 import type { ElectionRow } from '../core/elections.ts';
+import { joinFailovers, type ClusterEventRow } from '../core/failover-rows.ts';
 import { DOWNSAMPLED_RETENTION_MS } from '../core/history/timeline.ts';
 import { useElectionRows } from './elections.ts';
 
@@ -22,9 +26,15 @@ const { t } = useText();
 const { dateTime, shortTime, duration } = useFormat();
 const app = useAppStore();
 const cluster = useClusterStore();
-const rows = useElectionRows(connectionId);
+const elections = useElectionRows(connectionId);
+const { result: failovers } = useFailovers(connectionId);
+const selected = ref<string | null>(null);
 const showsAll = ref<boolean>(false);
 
+const rows = computed(() => joinFailovers(elections.value, failovers.value ?? []));
+const hasFailovers = computed(() => (failovers.value?.length ?? 0) > 0);
+const openFailover = computed(() => failovers.value?.find(({ id }) => id === selected.value));
+const title = computed(() => t(hasFailovers.value ? 'sessions.failover.section' : 'cluster.elections.title'));
 const servers = computed(() => cluster.of(connectionId).status?.servers ?? []);
 const addresses = computed(() => servers.value.map(({ server }) => server));
 const isStandalone = computed(() => servers.value.some(({ role }) => role === 'standalone'));
@@ -36,30 +46,56 @@ function formatElectionTime({ atMs, isObserved }: ElectionRow): string {
     : t('cluster.elections.fromUptime', { time: shortTime(atMs, app.nowMs) });
 }
 
-const columns = computed((): TableColumn<ElectionRow>[] => [
-  { key: 'epoch', label: t('cluster.field.epoch'), kind: 'whole', text: ({ epoch }) => String(epoch ?? NO_VALUE) },
+function formatLeader({ election, failover }: ClusterEventRow): string {
+  if (failover?.election) return t('sessions.failover.leader', { server: failover.election.leader });
+  return getShortServerName(election?.server ?? '', addresses.value) || NO_VALUE;
+}
+
+function formatLeaderless({ election, failover }: ClusterEventRow): string {
+  const ms = (failover?.election ?? election)?.leaderlessMs ?? null;
+  return ms === null ? NO_VALUE : duration(ms);
+}
+
+const failoverColumns = computed((): TableColumn<ClusterEventRow>[] => [
+  {
+    key: 'event',
+    label: t('sessions.failover.event'),
+    wraps: true,
+    text: ({ failover }) => (failover ? describeFailoverCause(failover) : t('sessions.failover.causes.election')),
+  },
+  {
+    key: 'clients',
+    label: t('sessions.failover.clients'),
+    wraps: true,
+    text: ({ failover }) => (failover ? summarizeFailover(failover) : NO_VALUE),
+  },
+]);
+
+const columns = computed((): TableColumn<ClusterEventRow>[] => [
+  ...(hasFailovers.value ? failoverColumns.value : []),
+  {
+    key: 'epoch',
+    label: t('cluster.field.epoch'),
+    kind: 'whole',
+    text: ({ election, failover }) => String((failover?.election ?? election)?.epoch ?? NO_VALUE),
+  },
   {
     key: 'leader',
     label: t('cluster.role.leader'),
     kind: 'whole',
-    text: ({ server }) => getShortServerName(server, addresses.value) || NO_VALUE,
-    title: ({ server }) => server,
+    text: formatLeader,
+    title: ({ election }) => election?.server ?? '',
   },
-  { key: 'elected', label: t('cluster.elections.elected'), wraps: true },
-  {
-    key: 'leaderless',
-    label: t('cluster.elections.leaderless'),
-    numeric: true,
-    text: ({ leaderlessMs }) => (leaderlessMs === null ? NO_VALUE : duration(leaderlessMs)),
-  },
+  { key: 'elected', label: t(hasFailovers.value ? 'sessions.failover.time' : 'cluster.elections.elected'), wraps: true },
+  { key: 'leaderless', label: t('cluster.elections.leaderless'), numeric: true, text: formatLeaderless },
 ]);
 </script>
 
 <template>
   <ViewSection
     v-if="rows.length > 0 || !isStandalone"
-    :title="t('cluster.elections.title')"
-    :note="t('cluster.elections.source', { days: DOWNSAMPLED_RETENTION_MS / MS_PER_DAY })"
+    :title="title"
+    :note="hasFailovers ? t('sessions.failover.source') : t('cluster.elections.source', { days: DOWNSAMPLED_RETENTION_MS / MS_PER_DAY })"
     :empty-text="rows.length === 0 ? t('cluster.elections.none') : undefined"
   >
     <template v-if="rows.length > ROWS_AT_FIRST" #actions>
@@ -68,18 +104,21 @@ const columns = computed((): TableColumn<ElectionRow>[] => [
       </button>
     </template>
     <DataTable
+      v-model:selected="selected"
       table-id="elections"
       class="numeric text-sm"
       boxed
-      inert-rows
-      :label="t('cluster.elections.title')"
+      :inert-rows="!hasFailovers"
+      :label="title"
       :columns="columns"
       :rows="showsAll ? rows : rows.slice(0, ROWS_AT_FIRST)"
-      :key-of="(row) => String(rows.indexOf(row))"
+      :key-of="({ key }) => key"
     >
-      <template #elected="{ row }"
-        ><span :class="{ muted: !row.isObserved }">{{ formatElectionTime(row) }}</span></template
-      >
+      <template #elected="{ row: { election, failover } }">
+        <span v-if="failover">{{ shortTime(failover.atMs, app.nowMs) }}</span>
+        <span v-else-if="election" :class="{ muted: !election.isObserved }">{{ formatElectionTime(election) }}</span>
+      </template>
     </DataTable>
   </ViewSection>
+  <FailoverReport v-if="openFailover" :connection-id="connectionId" :failover="openFailover" />
 </template>

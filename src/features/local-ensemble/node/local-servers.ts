@@ -168,7 +168,7 @@ class NodeLocalServerManager implements LocalServerManager {
         onExit(exit);
       });
       await started.waitUntilListening();
-      return this.#toProcessHandle(started, clientPort, getLocalServerPaths(dir, id).dataDir);
+      return this.#toProcessHandle(started, clientPort, serverLayout.dataDir);
     } catch (error) {
       release();
       if (error instanceof ProcessFailedError) throw createStartError(id, startOptions, error);
@@ -182,7 +182,7 @@ class NodeLocalServerManager implements LocalServerManager {
     outlivesApp: boolean,
     onExit: (exit: LocalServerExit) => void,
   ): ReturnType<LocalServerManager['find']> {
-    const { configFile, logFile } = await readLocalServer(dir, id);
+    const { configFile, logFile, dataDir } = await readLocalServer(dir, id);
     if ((await findRunningServer(configFile)) === null) return null;
     // When an app instance is killed, its guard process stops its servers. The guard of a previous instance may still
     // be stopping this server. Wait for that guard to finish, and then check again.
@@ -195,7 +195,7 @@ class NodeLocalServerManager implements LocalServerManager {
       release();
       onExit(exit);
     });
-    const handle = { ...this.#toProcessHandle(server, found.clientPort, getLocalServerPaths(dir, id).dataDir), paused: found.paused };
+    const handle = { ...this.#toProcessHandle(server, found.clientPort, dataDir), paused: found.paused };
     // If the process could not be verified to be the server, do not register it with the guard process. The guard kills
     // registered processes by ID, and this ID may now belong to another program.
     if (found.unverified === true) return { ...handle, setStays: () => undefined };

@@ -10,6 +10,7 @@ import { formatHexId } from '#core/model/zxid.ts';
 import { abandonOnCancel, cancellableSleep } from '#core/tasks/cancel.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { createSessionSockets } from '#platform/server/running-ensembles.ts';
+import { usesTunnelOrProxy } from '#app/connections/contract/access.ts';
 import { createSessionError, type CliEnsembleConnection } from '#app/ensemble/cli/ensemble-connection.ts';
 import { EXIT_QUERY_FAILED, type QueryCommandDeps } from '#app/ensemble/cli/run-query.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';

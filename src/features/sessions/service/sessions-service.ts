@@ -11,6 +11,7 @@ import { createJobSessionProvider, type JobSessionDeps } from '#app/connections/
 import type { TaskManager } from '#app/shared/service/shell/tasks.ts';
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
+import type { OwnSessions } from '#app/connections/service/own-sessions.ts';
 import type { CommandHandlersFor, ServiceEventEmitFn } from '#app/shared/service/context.ts';
 import type { MonitoringCommandSender } from '#app/shared/service/ports.ts';
 import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
@@ -22,6 +23,7 @@ const PROGRESS_INTERVAL_MS = 250;
 
 export interface SessionsDeps extends JobSessionDeps {
   readonly sessionHistory: SessionHistory;
+  readonly ownSessions: Pick<OwnSessions, 'has'>;
   readonly askAdmin: MonitoringCommandSender;
   readonly connections: ConnectionsService;
   readonly tasks: TaskManager;
@@ -50,6 +52,11 @@ async function listWithinBudget(
   state.latest = { report, bytes: account.bytes - bytesBefore };
   return report;
 }
+
+const markOwnSessions = (report: SessionsReport, own: SessionsDeps['ownSessions']): SessionsReport => ({
+  ...report,
+  sessions: report.sessions.map((each) => (own.has(each.session) ? { ...each, isZooscope: true } : each)),
+});
 
 /** A scan that the view starts by itself is small, and runs in the connection's own session. */
 const toAutomaticSessions = (connection: ActiveEnsembleConnection): JobSessionProvider => ({
@@ -92,8 +99,8 @@ export function createSessionHandlers(
   };
   const getRegistry = (connectionId: string): EnsembleSessionCollector => getState(connectionId).collector;
   return {
-    'sessions.list': ({ connectionId, ...options }, { signal }) =>
-      listWithinBudget(getState(connectionId), options, signal),
+    'sessions.list': async ({ connectionId, ...options }, { signal }) =>
+      markOwnSessions(await listWithinBudget(getState(connectionId), options, signal), deps.ownSessions),
     'sessions.scan': ({ connectionId, isConfirmed }, call) =>
       deps.tasks.run({ title: null, connectionId, signal: call.signal }, async ({ signal }) => {
         const connection = connections.get(connectionId);

@@ -19,6 +19,7 @@ const { t } = useText();
 const sessions = useSessionsStore();
 
 const title = computed(() => {
+  if (client?.isZooscope && !client.own) return client.who ?? t('sessions.zooscope');
   if (client !== null) return client.who ?? t(client.own ? 'sessions.thisWindow' : 'sessions.unknownWho');
   const { last, report } = sessions.of(connectionId);
   return last?.who ?? t(report?.listsAllSessions ? 'sessions.detail.ended' : 'sessions.detail.unlisted');

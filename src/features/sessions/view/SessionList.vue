@@ -12,6 +12,7 @@ import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import type { SessionRecording } from '../contract/recording.ts';
 import { useSessionsStore, type ClientSession } from './store.ts';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
+import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
 import { runWhileOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
@@ -34,6 +35,7 @@ import OwnerScanStatus from './OwnerScanStatus.vue';
 import DownServersNote from './recording/DownServersNote.vue';
 import { listEndedSessions, matchesEndedSession } from './recording/ended-sessions.ts';
 import EndedSessionsTable from './recording/EndedSessionsTable.vue';
+import { useEndedSessionsByPath } from './recording/store.ts';
 import SessionListNotes from './SessionListNotes.vue';
 import { useSessionTableColumns } from './use-session-table-columns.ts';
 
@@ -46,24 +48,38 @@ const sessions = useSessionsStore();
 
 const filterText = ref('');
 const grouping = ref<Grouping>('load');
+const showsOwn = ref<boolean>(false);
 const chosenList = ref<'live' | 'ended'>('live');
 const showsEnded = computed(() => recording !== null && chosenList.value === 'ended');
 const nowMs = useCurrentTimeMs();
 const state = computed(() => sessions.of(connectionId));
 const report = computed(() => state.value.report);
 const endedSessions = computed(() => listEndedSessions(recording));
-const endedRows = computed(() => endedSessions.value.filter((each) => matchesEndedSession(each, filterText.value)));
 /** The recording knows of an end before the next poll does. */
 const allSessions = computed(() => {
   const listed = report.value?.sessions ?? [];
   const ended = new Set(endedSessions.value.map(({ session }) => session));
   return ended.size === 0 ? listed : listed.filter(({ session }) => !ended.has(session));
 });
+const usedPath = useEndedSessionsByPath(connectionId, () => (recording === null ? '' : filterText.value.trim()));
+const ownSessions = computed(() => {
+  const marked = [...allSessions.value, ...(recording?.sessions ?? [])].filter(({ isZooscope }) => isZooscope);
+  return new Set(marked.map(({ session }) => session));
+});
+const isOwn = ({ session }: { readonly session: bigint }): boolean => ownSessions.value.has(session);
+/** A filter and a link to a session also reach the folded ones. */
+const isUnfolded = (row: { readonly session: bigint }): boolean =>
+  showsOwn.value || !isOwn(row) || filterText.value.trim() !== '' || row.session === state.value.selected;
 const rows = computed(() =>
-  filterText.value.trim() === ''
-    ? allSessions.value
-    : allSessions.value.filter((clientSession) => matchesSessionFilter(clientSession, filterText.value)),
+  allSessions.value.filter((each) => isUnfolded(each) && matchesSessionFilter(each, filterText.value)),
 );
+const endedRows = computed(() =>
+  endedSessions.value
+    .filter(isUnfolded)
+    .filter((each) => matchesEndedSession(each, filterText.value) || usedPath.sessions.value.has(each.session)),
+);
+const ownCount = computed(() => (showsEnded.value ? endedSessions.value : allSessions.value).filter(isOwn).length);
+const hasRows = computed(() => filterText.value.trim() !== '' || (showsEnded.value ? endedRows : rows).value.length > 0);
 const columns = useSessionTableColumns(() => report.value);
 const reportingServerCount = computed(
   () => report.value?.servers.filter(({ listSource }) => listSource !== null).length ?? 0,
@@ -139,6 +155,16 @@ watch(report, (latest) => {
   if (latest?.isScanDue === true && state.value.scanFailure === null) void sessions.scan(connectionId, false);
 });
 
+// A link can select a session of the other list.
+watch(
+  () => [state.value.selected, recording !== null],
+  () => {
+    const { selected: chosen } = state.value;
+    if (chosen !== null) chosenList.value = endedSessions.value.some(({ session }) => session === chosen) ? 'ended' : 'live';
+  },
+  { immediate: true },
+);
+
 runWhileOnScreen(
   () => sessions.subscribe(connectionId),
   () => sessions.unsubscribe(connectionId),
@@ -172,14 +198,15 @@ runWhileOnScreen(
 
     <template v-if="showsEnded">
       <DownServersNote :servers="recording?.downServers ?? []" />
-      <EndedSessionsTable v-if="endedSessions.length > 0" v-model:selected="selected" :rows="endedRows" />
+      <ErrorNote v-if="usedPath.failure.value" compact :failure="usedPath.failure.value" :title="t('sessions.recording.failed')" />
+      <EndedSessionsTable v-if="hasRows" v-model:selected="selected" :rows="endedRows" />
       <EmptyState v-else-if="recording?.downServers.length === 0" compact :text="t('sessions.recording.noneEnded')" />
     </template>
     <template v-else-if="report">
-      <SessionListNotes :report="report" />
+      <SessionListNotes :report="report" :knows-all-servers="recording?.downServers.length === 0" />
       <OwnerScanStatus :report="report" />
       <DataTable
-        v-if="allSessions.length > 0"
+        v-if="hasRows"
         v-model:selected="selected"
         table-id="sessions"
         :label="t('sessions.view.sessions.name')"
@@ -193,8 +220,10 @@ runWhileOnScreen(
           <span v-if="row.who" class="who">
             <strong class="truncate">{{ formatZnodeLabel(row.who) }}</strong>
             <ConfidenceBadge v-if="row.whoFromPath" confidence="inferred" />
+            <span v-if="isOwn(row)" class="muted own">{{ t('sessions.zooscope') }}</span>
           </span>
           <span v-else-if="row.own" class="muted">{{ t('sessions.thisWindow') }}</span>
+          <span v-else-if="isOwn(row)" class="muted">{{ t('sessions.zooscope') }}</span>
           <span v-else class="muted mono">{{ formatHexId(row.session) }}</span>
         </template>
         <template #machine="{ row }"
@@ -222,6 +251,11 @@ runWhileOnScreen(
       />
       <p v-if="report.more > 0" class="scan-note muted">{{ count('sessions.more', report.more) }}</p>
     </template>
+    <p v-if="ownCount > 0 && filterText.trim() === ''" class="scan-note">
+      <button type="button" class="link" :aria-expanded="showsOwn" @click="showsOwn = !showsOwn">
+        {{ count(showsOwn ? 'sessions.hideOwn' : 'sessions.showOwn', ownCount) }}
+      </button>
+    </p>
     <template #detail><slot name="detail" /></template>
   </ViewPage>
 </template>
@@ -236,6 +270,10 @@ strong {
   display: flex;
   align-items: center;
   min-width: 0;
+}
+
+.own {
+  margin-left: var(--s-2);
 }
 
 .scan-note {

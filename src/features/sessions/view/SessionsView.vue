@@ -18,8 +18,9 @@ const sessions = useSessionsStore();
 const { recording, failure } = useRecording(connectionId);
 const list = useTemplateRef<{ $el: HTMLElement }>('list');
 
-const inspectorPercent = ref<number>(62);
+const inspectorPercent = ref<number>(52);
 const selected = computed(() => sessions.of(connectionId).selected);
+const selectedAtMs = computed(() => sessions.of(connectionId).selectedAtMs);
 const client = computed(
   () => sessions.of(connectionId).report?.sessions.find(({ session }) => session === selected.value) ?? null,
 );
@@ -62,11 +63,12 @@ function closeInspector(): void {
     <template #second>
       <SessionInspector
         v-if="recording && selected !== null"
-        :key="String(selected)"
+        :key="`${selected} ${selectedAtMs}`"
         :connection-id="connectionId"
         :session="selected"
         :client="client"
         :recording="recording"
+        :opens-at-ms="selectedAtMs"
         @close="closeInspector"
         @keydown.esc.stop="closeInspector"
       />

@@ -15,6 +15,9 @@ const stripPort = (address: string | null): string | null => address?.replace(/:
 /** Returns the requests per second since the previous poll, or the total request count if no rate is known yet. */
 export const getSessionRequestLoad = ({ perSecond, requests }: ClientSession): number => perSecond ?? requests ?? 0;
 
+/** Returns a session's ID as the servers print it, and as the decimal number that clients return. */
+export const formatSessionIds = (session: bigint): string[] => [formatHexId(session), String(BigInt.asIntN(64, session))];
+
 /** Whether a session's name, host, ID, server or znode paths contain the filter text. */
 export function matchesSessionFilter(session: ClientSession, filterText: string): boolean {
   const needle = filterText.trim().toLowerCase();
@@ -25,7 +28,7 @@ export function matchesSessionFilter(session: ClientSession, filterText: string)
     session.server,
     session.originServer,
     session.last?.address,
-    formatHexId(session.session),
+    ...formatSessionIds(session.session),
     ...session.nodes,
   ];
   return searchableTexts.some((text) => text?.toLowerCase().includes(needle) === true);

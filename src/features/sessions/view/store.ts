@@ -30,6 +30,8 @@ export interface SessionsViewState {
   /** The request that the user started and is waiting for, or null. */
   readonly busy: 'list' | 'watches' | null;
   readonly selected: bigint | null;
+  /** The time at which the selected session's timeline opens, or null for its newest event. */
+  readonly selectedAtMs: number | null;
   /** The ephemeral znodes and the watches of the selected session. */
   readonly paths: CommandResult<'sessions.paths'> | null;
   /**
@@ -50,6 +52,7 @@ const EMPTY_STATE: SessionsViewState = {
   scannedNodes: null,
   busy: null,
   selected: null,
+  selectedAtMs: null,
   paths: null,
   last: null,
 };
@@ -164,16 +167,16 @@ export const useSessionsStore = defineStore('sessions', () => {
     if (of(connectionId).selected === selected) update(connectionId, patch);
   }
 
-  async function select(connectionId: string, session: bigint | null): Promise<void> {
-    update(connectionId, { selected: session, paths: null, last: null });
+  async function select(connectionId: string, session: bigint | null, atMs: number | null = null): Promise<void> {
+    update(connectionId, { selected: session, selectedAtMs: atMs, paths: null, last: null });
     await loadSelectedSession(connectionId).catch((thrown: unknown) =>
       update(connectionId, { failure: toUiFailure(thrown) }),
     );
   }
 
   /** Opens the Sessions view with one session selected, for example the owner of an ephemeral znode. */
-  const show = (connectionId: string, session: bigint): void => {
-    void select(connectionId, session);
+  const show = (connectionId: string, session: bigint, atMs: number | null = null): void => {
+    void select(connectionId, session, atMs);
     workbench.openView(connectionId, 'sessions');
   };
 

@@ -62,6 +62,7 @@ const columns = computed((): TableColumn<EndedSession>[] => [
   >
     <template #who="{ row }">
       <template v-if="row.who">{{ formatZnodeLabel(row.who) }} <ConfidenceBadge confidence="inferred" /></template>
+      <span v-else-if="row.isZooscope" class="muted">{{ t('sessions.zooscope') }}</span>
       <span v-else class="muted mono">{{ formatHexId(row.session) }}</span>
     </template>
   </DataTable>

@@ -24,12 +24,13 @@ import { useOpenServerPath } from './use-open-server-path.ts';
 
 const TABS = ['timeline', 'watches', 'details'] as const;
 
-const { connectionId, session, client, recording } = defineProps<{
+const { connectionId, session, client, recording, opensAtMs = null } = defineProps<{
   connectionId: string;
   session: bigint;
   /** The session's details, or null if no server lists the session. */
   client: ClientSession | null;
   recording: SessionRecording;
+  opensAtMs?: number | null;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
@@ -54,6 +55,7 @@ const tabs = computed(() => TABS.map((value) => ({ value, label: t(`sessions.rec
     <header class="hstack wrap">
       <h3 class="truncate selectable">{{ name }}</h3>
       <ConfidenceBadge v-if="isNameInferred" confidence="inferred" />
+      <Badge v-if="recorded?.isZooscope && !client?.own">{{ t('sessions.zooscope') }}</Badge>
       <span class="mono muted selectable">{{ recorded?.connection?.address }}</span>
       <Badge v-if="end" :variant="end.reason === 'closed' ? 'neutral' : 'danger'">{{
         t(`sessions.recording.endReasons.${end.reason}`)
@@ -73,7 +75,7 @@ const tabs = computed(() => TABS.map((value) => ({ value, label: t(`sessions.rec
     </header>
     <Tabs v-model="tab" class="tabs" :label="name" :tabs="tabs">
       <KeepAlive>
-        <SessionTimeline v-if="tab === 'timeline'" :connection-id="connectionId" :session="session" @open="open" />
+        <SessionTimeline v-if="tab === 'timeline'" :connection-id="connectionId" :session="session" :opens-at-ms="opensAtMs" @open="open" />
       </KeepAlive>
       <template v-if="tab === 'watches'">
         <EmptyState v-if="end" compact :text="t('sessions.recording.watchesEnded')" />

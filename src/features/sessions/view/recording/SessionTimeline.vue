@@ -15,7 +15,12 @@ import { useSessionTimeline } from './store.ts';
 import { filterTimeline, isFailedEvent, TIMELINE_SCOPES, type TimelineScope } from './timeline-filter.ts';
 import { formatEventTime } from './timeline-text.ts';
 
-const { connectionId, session } = defineProps<{ connectionId: string; session: bigint }>();
+const { connectionId, session, opensAtMs = null } = defineProps<{
+  connectionId: string;
+  session: bigint;
+  /** The time of the first event to show, or null for the newest. */
+  opensAtMs?: number | null;
+}>();
 const emit = defineEmits<{ open: [path: string] }>();
 const { t, count } = useText();
 const copy = useCopyToClipboard();
@@ -73,6 +78,7 @@ const copyShown = () =>
       v-model:is-following="isFollowing"
       class="events"
       :rows="rows"
+      :opens-at-ms="opensAtMs"
       :empty-text="emptyText"
       @open="emit('open', $event)"
     />

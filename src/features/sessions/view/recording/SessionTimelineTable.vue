@@ -14,7 +14,10 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { TimelineRow } from './timeline-rows.ts';
 import { describeRow, formatEventTime } from './timeline-text.ts';
 
-const { rows } = defineProps<{ rows: readonly TimelineRow[]; emptyText: string }>();
+/** The rows around the one that a timeline opens at stay in view. */
+const CONTEXT_ROWS = 3;
+
+const { rows, opensAtMs } = defineProps<{ rows: readonly TimelineRow[]; emptyText: string; opensAtMs: number | null }>();
 const isFollowing = defineModel<boolean>('isFollowing', { required: true });
 const emit = defineEmits<{ open: [path: string] }>();
 const { t } = useText();
@@ -23,6 +26,7 @@ const table = useTemplateRef<{ shift: (rowCount: number) => void; reveal: (at: n
 
 const activeRow = shallowRef<TimelineRow | undefined>();
 const active = computed(() => (activeRow.value === undefined ? -1 : rows.indexOf(activeRow.value)));
+let pendingAtMs = opensAtMs;
 let firstShown = 0;
 /** Whether the list is about to scroll by itself, so that its position says nothing about the user's intent. */
 let isAdjusting = false;
@@ -108,10 +112,27 @@ async function adjustScrolling(scroll: () => void): Promise<void> {
 
 const showNewest = (): Promise<void> => adjustScrolling(() => table.value?.reveal(Math.max(0, rows.length - 1)));
 
+/** Selects the first event from the requested time on, once it has been read. Returns whether it has. */
+function showRequestedRow(): boolean {
+  const fromMs = pendingAtMs;
+  const at = fromMs === null ? -1 : rows.findIndex(({ event }) => event.atMs >= Math.floor(fromMs));
+  if (at < 0) return false;
+
+  pendingAtMs = null;
+  activeRow.value = rows[at];
+  isFollowing.value = false;
+  void adjustScrolling(() => {
+    table.value?.reveal(Math.min(rows.length - 1, at + CONTEXT_ROWS));
+    table.value?.reveal(Math.max(0, at - CONTEXT_ROWS));
+  });
+  return true;
+}
+
 watch(isFollowing, (follows) => follows && showNewest());
 watch(
   () => rows,
   (next, before) => {
+    if (showRequestedRow()) return;
     // The rows on screen stay in place when older ones are dropped or filtered out.
     const anchor = isFollowing.value ? undefined : before[firstShown];
     const anchorAt = anchor === undefined ? -1 : next.indexOf(anchor);

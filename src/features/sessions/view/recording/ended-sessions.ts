@@ -1,5 +1,5 @@
-import { formatHexId } from '#core/model/zxid.ts';
 import type { NamedRecordedSession, SessionRecording } from '../../contract/recording.ts';
+import { formatSessionIds } from '../session-text.ts';
 
 export type EndedSession = NamedRecordedSession & { readonly end: NonNullable<NamedRecordedSession['end']> };
 
@@ -12,6 +12,6 @@ export const listEndedSessions = (recording: SessionRecording | null | undefined
 /** Whether a session's name, address, ID or deleted znodes contain the filter text. */
 export function matchesEndedSession({ who, connection, session, end }: EndedSession, filterText: string): boolean {
   const needle = filterText.trim().toLowerCase();
-  const texts = [who, connection?.address, formatHexId(session), ...end.ephemerals];
+  const texts = [who, connection?.address, ...formatSessionIds(session), ...end.ephemerals];
   return texts.some((text) => text?.toLowerCase().includes(needle) === true);
 }

@@ -1,6 +1,7 @@
 /** Reads the recording of a local ensemble for the components that show it. Nothing is read while they are hidden. */
 
 import { computed, shallowRef, watch } from 'vue';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import type { SessionRecording } from '../../contract/recording.ts';
 import { useSessionsStore } from '../store.ts';
@@ -8,6 +9,7 @@ import { appendEvents, EMPTY_TIMELINE, type Timeline } from './timeline-rows.ts'
 import { usePolling } from './use-polling.ts';
 
 const LIST_INTERVAL_MS = 1_000;
+const SEARCH_INTERVAL_MS = 3_000;
 const TIMELINE_INTERVAL_MS = 250;
 /** A connection that has no recording may get one, when it has connected or its ensemble has been replaced. */
 const UNRECORDED_INTERVAL_MS = 5_000;
@@ -41,6 +43,24 @@ export function useRecording(connectionId: string) {
     },
   );
   return { recording: result, failure };
+}
+
+export const useFailovers = (connectionId: string) =>
+  usePolledList(async (signal) => (isViewer() ? null : getBackend().call('sessions.failovers', { connectionId }, { signal })));
+
+/** Returns the ended sessions that have used a path that contains the text. An empty text reads nothing. */
+export function useEndedSessionsByPath(connectionId: string, getText: () => string) {
+  const found = shallowRef<{ readonly text: string; readonly sessions: readonly bigint[] }>({ text: '', sessions: [] });
+  const failure = usePolling(
+    async (signal) => {
+      const text = getText();
+      const sessions = await getBackend().call('sessions.findEnded', { connectionId, text }, { signal });
+      if (!signal.aborted) found.value = { text, sessions };
+      return SEARCH_INTERVAL_MS;
+    },
+    () => getText() !== '' && getText(),
+  );
+  return { sessions: computed(() => new Set(found.value.text === getText() ? found.value.sessions : [])), failure };
 }
 
 export const useSessionWatches = (connectionId: string, session: bigint) =>

@@ -10,11 +10,12 @@ const RETRY_DELAY_MS = 2_000;
 
 /**
  * @param poll Returns the delay until the next poll in milliseconds. It must discard its reply if the signal is aborted.
+ * @param isEnabled It may return a text instead of true. When that changes, the next poll starts at once.
  * @returns The failure of the latest poll.
  */
 export function usePolling(
   poll: (signal: AbortSignal) => Promise<number>,
-  isEnabled: () => boolean = () => true,
+  isEnabled: () => boolean | string = () => true,
 ): ShallowRef<Failure | null> {
   const failure = shallowRef<Failure | null>(null);
   const isOnScreen = useIsOnScreen();
@@ -34,7 +35,7 @@ export function usePolling(
   watch(
     () => isOnScreen.value && isWindowVisible.value && isEnabled(),
     (isActive, _wasActive, onCleanup) => {
-      if (!isActive) return;
+      if (isActive === false) return;
       const abort = new AbortController();
       onCleanup(() => abort.abort());
       void run(abort.signal);
