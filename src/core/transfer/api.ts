@@ -240,6 +240,8 @@ export interface JobOptions extends ExclusionOptions {
    * so only a dry run needs it.
    */
   readonly isUndoable?: boolean;
+  /** Whether the job keeps the counters that are in use however many steps that takes. */
+  readonly keepsUsedCounters?: true;
   /** The rate limit in znodes per second, or null for no limit. It can be changed while the job runs. */
   readonly nodesPerSecondMax: number | null;
 }

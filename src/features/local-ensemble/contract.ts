@@ -67,6 +67,15 @@ const NameSchema = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(200)
 const FolderSchema = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(4_096));
 const IntegerSchema = v.pipe(v.number(), v.integer());
 
+const SeedRequestSchema = v.object({
+  /** The path of an export, a folder or a configuration file. */
+  file: FolderSchema,
+  allowsEdited: v.boolean(),
+  /** The document of a configuration file that has several, starting at 1. */
+  document: v.nullable(v.pipe(IntegerSchema, v.minValue(1))),
+});
+export type SeedRequest = v.InferOutput<typeof SeedRequestSchema>;
+
 /** The options for creating a local ensemble. */
 export const LocalEnsembleOptions = v.object({
   /** The ensemble's name. Null selects an unused name. */
@@ -80,6 +89,7 @@ export const LocalEnsembleOptions = v.object({
   zookeeper: v.nullable(FolderSchema),
   stays: v.boolean(),
   sampleTree: v.boolean(),
+  seed: v.optional(SeedRequestSchema),
 });
 export type LocalEnsembleOptions = v.InferOutput<typeof LocalEnsembleOptions>;
 

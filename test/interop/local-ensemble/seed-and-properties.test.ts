@@ -16,6 +16,8 @@ const SASL_PROPERTIES = [
   '-Dzookeeper.sessionRequireClientSASLAuth=true',
 ];
 
+const LARGE_VALUE = 'x'.repeat(2_000_000);
+
 function createProject(files: Readonly<Record<string, string>> = {}) {
   const folder = createTemporaryDirectory();
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
@@ -53,13 +55,88 @@ test('an invalid seed starts nothing, and a seed that failed is imported by the 
   });
   expect(existsSync(join(folder, 'zk', 'server-1'))).toBe(false);
 
-  // The import refuses a folder with stray files.
   mkdirSync(join(folder, 'tree'));
-  for (const name of ['other', '.other.swp']) writeFileSync(join(folder, 'tree', name), 'x');
+  writeFileSync(join(folder, 'tree', 'large'), LARGE_VALUE);
   const args = ['--dir', 'zk', '--exec', formatCommand('ls', '/'), '--seed'];
   const rejected = await run([...args, 'tree']);
   expect(rejected).toMatchObject({ code: 1, out: '', err: expect.stringContaining('the import failed') });
   expect(await run([...args, 'good.yml'])).toMatchObject({ code: 0, out: expect.stringContaining('key') });
+});
+
+/** An export of a secured Kafka with a queue, as if it had been edited. Only `sasl:kafka` may change its znodes. */
+function formatSecuredExport(): string {
+  const header = { format: 'zooscope-export', version: 3, source: 'zk:2181', server: 'zk:2181', root: '/kafka' };
+  const options = { ephemerals: false, acl: true, kinds: 'protocol' };
+  const toLine = (path: string, children: number, created = children, version = 0) => ({
+    path,
+    text: 'secret',
+    acl: ['sasl:kafka:cdrwa'],
+    stat: ['0x5', '0x5', 1, 1, version, 2 * created - children, 0, '0x0', children, '0x6'],
+  });
+  const lines = [
+    { ...header, atMs: 1, zxid: '0x8', options },
+    toLine('', 3),
+    toLine('brokers', 1),
+    toLine('brokers/seqid', 0, 0, 7),
+    toLine('queue', 1, 12_000),
+    toLine('queue/item-0000011999', 0),
+    toLine('unused', 1, 50_000_000),
+    toLine('unused/ordinary', 0),
+  ];
+  return lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+}
+
+test('--seed loads sasl ACLs and the counters that are in use, and takes --allow-edited', async () => {
+  const { run } = createProject({ 'kafka.jsonl': formatSecuredExport() });
+  const args = ['--dir', 'zk', '--seed', 'kafka.jsonl', '--exec', formatCommand('get', '/kafka')];
+  expect(await run(args)).toMatchObject({ code: 2, out: '' });
+
+  const seeded = await run(['--allow-edited', ...args]);
+  expect(seeded.err).toMatch(/sasl ACLs, such as \/kafka\. .*-Dzookeeper\.skipACL=yes[^]*NoAuth/);
+
+  const commands = [
+    formatCommand('sh', 'create -s /kafka/queue/item-'),
+    formatCommand('sh', 'create -s /kafka/unused/item-'),
+    formatCommand('sh', 'getAcl /kafka/queue'),
+    formatCommand('sh', 'stat /kafka/brokers/seqid'),
+  ];
+  const read = await run(['--dir', 'zk', '-Dzookeeper.skipACL=yes', '--exec', commands.join(' && ')]);
+  expect(read.out + read.err).toMatch(/queue\/item-0000012000/);
+  expect(read.out + read.err).toMatch(/unused\/item-0000000001/);
+  expect(read.out).toMatch(/sasl\W+kafka[^]*dataVersion = 7/);
+});
+
+test('--seed follows -Djute.maxbuffer, skips and names ignored files, and takes --document', async () => {
+  const { folder, run } = createProject({
+    'app.yml': 'mode: plain\n---\nspring.config.activate.on-profile: dev\nmode: dev\n',
+  });
+  mkdirSync(join(folder, 'tree'));
+  const files = { large: LARGE_VALUE, '.env': 'TOKEN=1', '.gitignore': '.env\n' };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, 'tree', name), text);
+
+  const seeds = ['--seed', 'tree', '--seed', 'app.yml', '--document', '2', '-Djute.maxbuffer=4000000'];
+  const result = await run([...seeds, '--exec', `${formatCommand('ls', '/')} && ${formatCommand('get', '/mode')}`]);
+  expect(result, result.err).toMatchObject({ code: 0, out: expect.stringMatching(/large[^]*dev/) });
+  expect(result.out).not.toContain('.env');
+  expect(result.err).toContain('skipped the ignored file .env');
+});
+
+test('--seed names the comment of a JSON file', async () => {
+  const result = await createProject({ 'flags.json': '// Flags\n{"beta": true}\n' }).run(['--seed', 'flags.json']);
+  expect(result).toMatchObject({ code: 2, err: expect.stringMatching(/line 1.*JSON allows no comments/) });
+});
+
+test('-D accepts what Apache reads or zoo.cfg already says, and warns about likely mistakes', async () => {
+  const accepted = ['-Dleader.nodelay=false', '-Dzookeeper.extendedTypesEnabled=true', '-Dzookeeper.skipACL=no'];
+  const doubtful = ['-Dzookeeper.skipAcl=yes', '-Dzookeeper.jute.maxbuffer=2000000'];
+  const result = await createProject().run([...accepted, ...doubtful, '--exec', 'echo ran']);
+  expect(result).toEqual({
+    code: 0,
+    out: 'ran\n',
+    err:
+      'zooscope: -Dzookeeper.skipAcl has no effect, because the names are case-sensitive. Use -Dzookeeper.skipACL\n' +
+      'zooscope: Apache ZooKeeper ignores -Dzookeeper.jute.maxbuffer. Use -Djute.maxbuffer\n',
+  });
 });
 
 test('-D enables SASL with a relative file, and only the command of --exec gets the logins', async () => {

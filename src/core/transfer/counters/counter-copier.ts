@@ -29,7 +29,7 @@ import {
   isCounterRequired,
   isCounterUnused,
   justifiesSteps,
-  MAX_DEFAULT_COUNTER_STEPS,
+  getCounterStepLimit,
   type CounterKeepingJob,
   type CounterParent,
 } from './counter-usage.ts';
@@ -74,8 +74,9 @@ export class SequenceCounterCopier {
   readonly #keeper: CreatedCounterKeeper;
   readonly #versions = new ListedVersionFinder<VersionPair>();
   /** The steps that the job takes. `#allSteps` adds the other existing znodes, so that a second run cannot pass the limit. */
-  readonly #newSteps = new RequiredSteps();
-  readonly #allSteps = new RequiredSteps();
+  readonly #newSteps: RequiredSteps;
+  readonly #allSteps: RequiredSteps;
+  readonly maxSteps: number;
   /** The required counters of existing znodes that only the source of a move has. */
   readonly #lostByMove: CreatedCounter[] = [];
   /** Set if the job keeps the counters of the znodes that it creates. */
@@ -98,7 +99,10 @@ export class SequenceCounterCopier {
     this.#from = from;
     this.#to = to;
     this.#isKnown = revealsCounters(run, from) && revealsCounters(run, to);
-    this.#keeper = new CreatedCounterKeeper(run, to, keeps ? Infinity : undefined);
+    this.maxSteps = getCounterStepLimit(run.options);
+    this.#newSteps = new RequiredSteps(this.maxSteps);
+    this.#allSteps = new RequiredSteps(this.maxSteps);
+    this.#keeper = new CreatedCounterKeeper(run, to, keeps ? Infinity : this.maxSteps);
     this.keeps = keeps;
     this.copies = copies;
     if (keeps && !this.#isKnown) throw new UsageError('BadOptions', jobMessages.countersHidden());
@@ -128,7 +132,7 @@ export class SequenceCounterCopier {
 
     // A resumed job adds up its steps only in the second pass, which then fails at the limit.
     const steps = this.#run.counters.summary?.steps ?? 0;
-    return this.#required.has(path) && steps <= MAX_DEFAULT_COUNTER_STEPS;
+    return this.#required.has(path) && steps <= this.maxSteps;
   }
 
   /** Whether the job raises the version of a listed znode that has this state in the target. */
@@ -287,7 +291,7 @@ export class SequenceCounterCopier {
   #assertAffordable(open: readonly CounterPair[]): void {
     if (this.#created === null || !this.#isKnown) return;
 
-    const steps = new RequiredSteps();
+    const steps = new RequiredSteps(this.maxSteps);
     for (const pair of open.filter((each) => each.isSourceExact && each.numChildren > 0)) {
       // The counter that the target has if all remaining children are created.
       const target = pair.numChildren + (pair.isCreated ? 0 : (pair.target ?? pair.source) - pair.children);

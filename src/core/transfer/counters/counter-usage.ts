@@ -6,6 +6,9 @@ import { findListedCounterUsage } from './application-numbers.ts';
 /** Above this number of steps, the user must decide whether a job keeps the counters in use. */
 export const MAX_DEFAULT_COUNTER_STEPS = 10_000;
 
+export const getCounterStepLimit = ({ keepsUsedCounters }: { readonly keepsUsedCounters?: true }): number =>
+  keepsUsedCounters === true ? Infinity : MAX_DEFAULT_COUNTER_STEPS;
+
 /**
  * Matches a `%010d` suffix (PrepRequestProcessor). The leading zero is required so that Unix timestamps do not match.
  */

@@ -76,6 +76,11 @@ export class RequiredSteps {
   #largest: CreatedCounter[] = [];
   #count = 0;
   #steps = 0;
+  readonly #maxSteps: number;
+
+  constructor(maxSteps = MAX_DEFAULT_COUNTER_STEPS) {
+    this.#maxSteps = maxSteps;
+  }
 
   /** Ignores a counter that is not required, or not lower in the target. */
   add(counter: CreatedCounter): void {
@@ -88,7 +93,7 @@ export class RequiredSteps {
 
   /** The counters and their steps if they exceed the limit, and otherwise null. */
   get excess(): { readonly paths: string; readonly steps: number } | null {
-    if (this.#steps <= MAX_DEFAULT_COUNTER_STEPS) return null;
+    if (this.#steps <= this.#maxSteps) return null;
     const paths = formatWarningPaths({ count: this.#count, paths: this.#largest.map(({ path }) => path) });
     return { paths, steps: this.#steps };
   }
@@ -97,7 +102,7 @@ export class RequiredSteps {
   assertWithinLimit(): void {
     const { excess } = this;
     if (excess === null) return;
-    const message = jobMessages.tooManyCounterSteps({ ...excess, limit: MAX_DEFAULT_COUNTER_STEPS });
+    const message = jobMessages.tooManyCounterSteps({ ...excess, limit: this.#maxSteps });
     throw new UsageError('TooManyCounterSteps', message);
   }
 }

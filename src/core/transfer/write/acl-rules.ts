@@ -90,7 +90,7 @@ export function findCounterBlockedByAcl(
  * known yet whether the counter is in use, so this covers only a parent that needs a temporary ACL anyway.
  */
 export function findDefaultCounterBlockedByAcl(
-  { keepsCreatedCounters, session }: { readonly keepsCreatedCounters: boolean; readonly session: SessionIdentities },
+  { keepsCreatedCounters, session, maxCounterSteps = MAX_DEFAULT_COUNTER_STEPS }: { readonly keepsCreatedCounters: boolean; readonly session: SessionIdentities; readonly maxCounterSteps?: number | undefined },
   { stat, implied }: NodeRecord,
   acl: readonly Acl[] | null,
   hasChildren: boolean,
@@ -98,7 +98,7 @@ export function findDefaultCounterBlockedByAcl(
   if (!keepsCreatedCounters || !hasChildren || stat === null || acl === null || implied === true) return undefined;
   const counter = getSequenceCounter(stat);
   const steps = counter - stat.numChildren;
-  if (steps <= 0 || steps > MAX_DEFAULT_COUNTER_STEPS) return undefined;
+  if (steps <= 0 || steps > maxCounterSteps) return undefined;
   return getSessionPermissions(acl, session).create === false ? counter : undefined;
 }
 

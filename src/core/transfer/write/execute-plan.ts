@@ -144,6 +144,7 @@ async function createPlanner(
       session,
       keepsCounters: counters?.keeps === true,
       keepsCreatedCounters: counters?.keepsCreated === true,
+      maxCounterSteps: counters?.maxSteps,
       openAcl: !run.options.acl && run.options.openAcl === true,
       newAcl: run.options.newAcl,
       isForOtherLogin: run.options.savedPlan === 'saving',

@@ -27,6 +27,7 @@ export interface WritePlannerOptions {
   readonly keepsCounters: boolean;
   /** Whether the job keeps the counters in use on the znodes that it creates. */
   readonly keepsCreatedCounters: boolean;
+  readonly maxCounterSteps?: number | undefined;
   readonly session: SessionIdentities;
   readonly ancestors: AncestorAclTracker;
   readonly widening?: WideningGuard | undefined;

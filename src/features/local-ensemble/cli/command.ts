@@ -27,6 +27,9 @@ export interface EnsembleCommand {
   readonly sample: boolean;
   /** The files and folders that are imported into a new ensemble, in this order. */
   readonly seeds: readonly string[];
+  /** These apply to every seed that is an export, or a configuration file. */
+  readonly allowsEdited?: true;
+  readonly document?: number;
   readonly properties: ServerProperties;
   readonly json: boolean;
   /** If undefined, the ensemble runs in the foreground until the process receives a signal. */
@@ -50,6 +53,8 @@ interface RawOptions {
   readonly zookeeper?: string;
   readonly sample?: true;
   readonly seed?: readonly string[];
+  readonly allowEdited?: true;
+  readonly document?: number;
   readonly D?: ServerProperties;
   readonly json?: true;
   readonly exec?: string;
@@ -105,6 +110,8 @@ export function addEnsembleCommand(program: Command, onParsed: (command: Ensembl
       'import an export at its own path, or another file or folder at /, into a new ensemble (repeatable)',
       addSeed,
     )
+    .option('--allow-edited', 'accept a seed that is an edited export, even if its checksum and counts do not match')
+    .option('--document <number>', 'read only this document of a seed that is a configuration file', createIntegerParser(1))
     .option(
       '-D <name=value>',
       'set a system property of the servers, as with zooscope server (repeatable)',
@@ -155,6 +162,8 @@ function toEnsembleCommand({
   zookeeper,
   sample,
   seed: seeds = [],
+  allowEdited,
+  document,
   D: properties = [],
   json,
   ...options
@@ -170,6 +179,8 @@ function toEnsembleCommand({
     zookeeper: zookeeper ?? null,
     sample: sample === true,
     seeds,
+    ...(allowEdited && { allowsEdited: true }),
+    ...(document !== undefined && { document }),
     properties,
     json: json === true,
     ...(mode === null ? {} : { mode }),
@@ -192,7 +203,11 @@ function validateOptions({
   exec,
   detach,
   stop,
+  seed,
+  allowEdited,
+  document,
 }: RawOptions): string | null {
+  if (seed === undefined && (allowEdited ?? document) !== undefined) return '--allow-edited and --document require --seed';
   if ([exec, detach, stop].filter((one) => one !== undefined).length > 1)
     return 'specify only one of --exec, --detach and --stop';
   if (exec?.trim() === '') return '--exec requires a command';

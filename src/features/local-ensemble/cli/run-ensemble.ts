@@ -15,7 +15,8 @@ import { startProcessGuard, type GuardProcessCommandLine, type ServerProcessGuar
 import { formatLocalConnectString } from '../node/layout.ts';
 import { findRunningServer } from '#platform/server/process-record.ts';
 import { checkEnsemblePortsFree } from '../node/ports.ts';
-import { checkServerProperties } from '../node/server-properties.ts';
+import { enableSaslAcls, type Seed } from '../node/seed-import.ts';
+import { checkServerProperties, listPropertyWarnings } from '../node/server-properties.ts';
 import { waitForAbort } from '#core/tasks/cancel.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import type { EnsembleCommand } from './command.ts';
@@ -32,7 +33,7 @@ import {
   formatDirectoryError,
   getDefaultEnsembleName,
 } from './launcher-report.ts';
-import { importSeeds, markEnsembleAsUsed, planSeeds, type Seed } from './seed.ts';
+import { importSeeds, markEnsembleAsUsed, planSeeds } from './seed.ts';
 import { startServerProcesses, type LaunchedServerExit, type ServerProcessGroup } from './servers.ts';
 import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
@@ -118,6 +119,7 @@ async function launchInDirectory(
   const { command, stderr } = options;
   const opened = await openEnsembleDirectory({ directory, ...command, readConfig: readLocalServerConfig });
   await checkServerProperties(command.properties, opened);
+  for (const warning of listPropertyWarnings(command.properties)) stderr(`zooscope: ${warning}\n`);
   const guard = startProcessGuard(options.guard, directory, () => {
     stderr('zooscope: cannot start the cleanup process. If this command is killed, the servers may keep running\n');
   });
@@ -133,8 +135,9 @@ async function launchInDirectory(
     if (!opened.fresh) await checkMyidFiles(opened.layouts);
     await checkForUnmanagedServers(directory, opened.layouts);
     await checkEnsemblePortsFree(opened.layouts);
-    const seeds = await planSeeds(command.seeds, directory, opened.fresh, stderr);
+    const seeds = await planSeeds(command, directory, opened.fresh, stderr);
     await opened.write();
+    if (seeds.some(({ saslPath }) => saslPath !== null)) await enableSaslAcls(opened.layouts.map(({ configFile }) => configFile));
     const running = { directory, servers: opened.layouts };
     const withdraw = await publishRunningEnsemble(options.dataDirectory, running);
     return await new EnsembleLaunch(directory, opened, engine, guard, options).run(seeds).finally(withdraw);
@@ -231,8 +234,7 @@ class EnsembleLaunch {
       Promise.all([this.#servers.waitUntilListening(), waitUntilEnsembleAcceptsWrites(layouts, startWithinMs, signal)]),
     );
     if (command.sample) await raceWithAbort(signal, this.#seedSampleTree());
-    const { properties } = command;
-    await importSeeds(seeds, formatLocalConnectString(layouts), { ...this.#options, properties, signal });
+    await importSeeds(seeds, formatLocalConnectString(layouts), { ...this.#options, signal });
     signal.throwIfAborted();
     await markEnsembleAsUsed(this.#directory);
     signal.throwIfAborted();

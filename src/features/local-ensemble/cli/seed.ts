@@ -1,65 +1,28 @@
-/**
- * Implements `zooscope ensemble --seed`. Each file is written by `zooscope import` in a child process, so a seed has the
- * formats, checks and messages of that command.
- */
+/** Implements `zooscope ensemble --seed`. */
 
 import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
-import type { ConfigFormat } from '#core/model/config-formats.ts';
+import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { inferConfigFormat, validateExportFile } from '#core/transfer/format/open.ts';
-import { getRunAsNodeEnv } from '#platform/processes/run-as-node.ts';
-import { runUserCommand } from '#platform/processes/user-command.ts';
-import { createFileExportInput } from '#platform/transfer/export-input.ts';
-import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
-import type { ServerProperties } from '../node/server-properties.ts';
+import { importSeed, readSeed, type Seed } from '../node/seed-import.ts';
+import { findJuteMaxBuffer } from '../node/server-properties.ts';
+import type { EnsembleCommand } from './command.ts';
 import { findRequiredSaslLogin, pickLoginVariables } from './logins.ts';
 
 /** This file exists until an ensemble has been ready once, so that a failed first start does not lose its seed. */
 const PENDING_MARKER = '.seed-pending';
-/** A later seed overrides an earlier one. A new ensemble has nothing to save for an undo, and nothing to resume. */
-const IMPORT_FLAGS = [
-  '--parents',
-  '--accept-plain-text',
-  '--policy',
-  'overwrite',
-  '--no-archive',
-  '--restart',
-  '--yes',
-  '--quiet',
-  '--timeout',
-  '15s',
-];
+const MAX_NAMED_FILES = 20;
 
-export interface Seed {
-  readonly file: string;
-  /** The znode at which the file is imported. */
-  readonly path: string;
-  /** Null unless the file is a configuration file. */
-  readonly format: ConfigFormat | null;
-}
-
-export interface SeedImportOptions {
+export interface SeedOptions {
   /** The path of the built `zooscope` script. */
   readonly cliEntry: string;
-  readonly properties: ServerProperties;
+  readonly command: EnsembleCommand;
   /** The original environment, with its passwords. */
   readonly env: EnvironmentVariables;
   readonly stderr: (line: string) => void;
   readonly signal: AbortSignal;
-}
-
-async function readSeed(file: string): Promise<Seed> {
-  const input = createFileExportInput(file);
-  const format = await inferConfigFormat(input, true);
-  const { metadata } = await validateExportFile(
-    format === null ? input : { ...input, config: { format } },
-    nodeJsTransferPlatformUtils,
-    () => undefined,
-  );
-  return { file, path: metadata.root ?? '/', format };
 }
 
 /**
@@ -68,7 +31,7 @@ async function readSeed(file: string): Promise<Seed> {
  * @throws UsageError if a file cannot be read or imported.
  */
 export async function planSeeds(
-  files: readonly string[],
+  { seeds: files, allowsEdited = false, document = null }: EnsembleCommand,
   directory: string,
   isNewEnsemble: boolean,
   stderr: (line: string) => void,
@@ -82,7 +45,7 @@ export async function planSeeds(
 
   const seeds: Seed[] = [];
   for (const file of files) {
-    const seed = await readSeed(file).catch((error: unknown) => {
+    const seed = await readSeed({ file, allowsEdited, document }).catch((error: unknown) => {
       throw error instanceof UsageError ? new UsageError(error.code, `--seed ${file}: ${error.message}`) : error;
     });
     seeds.push(seed);
@@ -96,7 +59,7 @@ export const markEnsembleAsUsed = (directory: string): Promise<void> =>
   rm(join(directory, PENDING_MARKER), { force: true });
 
 /** Returns the options and the environment variables with which an import logs in. */
-async function prepareLogin({ properties, env }: SeedImportOptions) {
+async function prepareLogin({ command: { properties }, env }: SeedOptions) {
   const variables = pickLoginVariables(env);
   const sasl = await findRequiredSaslLogin(properties);
   if (sasl === null) return { flags: [], variables };
@@ -111,24 +74,28 @@ async function prepareLogin({ properties, env }: SeedImportOptions) {
 export async function importSeeds(
   seeds: readonly Seed[],
   connectString: string,
-  options: SeedImportOptions,
+  options: SeedOptions,
 ): Promise<void> {
   if (seeds.length === 0) return;
-  const { cliEntry, stderr, signal } = options;
+  const { cliEntry, command, stderr, signal } = options;
   const login = await prepareLogin(options);
-  const env = { ...login.variables, ...getRunAsNodeEnv() };
+  const limit = findJuteMaxBuffer(command.properties, command.engine);
+  const flags = [...login.flags, ...(limit === null ? [] : ['--jute-maxbuffer', String(limit)])];
+  const output = (line: string): void => stderr(`${line}\n`);
 
-  for (const { file, path, format } of seeds) {
-    const flags = format === null ? IMPORT_FLAGS : [...IMPORT_FLAGS, '--format', format];
-    const outcome = await runUserCommand(
-      [process.execPath, cliEntry, 'import', ...flags, ...login.flags, '--', file, connectString, path],
-      { output: (line) => stderr(`${line}\n`), env, signal },
-    );
-    if (outcome.kind === 'stopped') return;
-    if (outcome.kind !== 'exited' || outcome.code !== 0)
-      throw new UsageError(
-        'SeedFailed',
-        `--seed ${file}: the import failed, so the ensemble was stopped. If the file needs other options, run "zooscope import" yourself`,
-      );
+  for (const seed of seeds) {
+    await importSeed(seed, connectString, { cliEntry, flags, env: login.variables, output, signal });
+    if (signal.aborted) return;
+    for (const note of listNotes(seed)) stderr(`zooscope: --seed ${seed.file}: ${note}\n`);
   }
+}
+
+function listNotes({ ignored, saslPath }: Seed): string[] {
+  const notes = ignored.slice(0, MAX_NAMED_FILES).map((path) => `skipped the ignored file ${escapeForDisplay(path)}`);
+  if (ignored.length > MAX_NAMED_FILES) notes.push(`skipped ${ignored.length - MAX_NAMED_FILES} more ignored files`);
+  if (saslPath === null) return notes;
+  return [
+    ...notes,
+    `some znodes have sasl ACLs, such as ${escapeForDisplay(saslPath)}. To read and change them without a login, start the ensemble with -Dzookeeper.skipACL=yes. To log in as their user, define it in a JAAS file, and use -Djava.security.auth.login.config=FILE`,
+  ];
 }

@@ -11,6 +11,10 @@ export const localEnsembleErrors = defineMessages('localEnsemble', {
   observersNeedEnsemble: 'a standalone server cannot have observers. Use at least two voting members',
   stillRunning: 'cannot change the engine while the servers are running. Stop the ensemble first',
   nameMismatch: 'the name that you typed does not match “{name}”',
+  seedFailed: 'the import failed, so the seed {file} was not loaded',
+  seedSkippedFiles: 'The seed was loaded without its ignored files: {files}.',
+  seedHasSasl:
+    'Some znodes of the seed have sasl ACLs, such as {path}. To read and change them without a login, add skipACL=yes to each server’s zoo.cfg, and restart the ensemble.',
   invalidSampleTree: 'cannot read the sample data: {cause}',
   noFreePorts: 'cannot find {n} free {n|port|ports} between {min} and {max}',
   noFreePortRange: 'cannot find {n} consecutive free {n|port|ports} between {min} and {max}',

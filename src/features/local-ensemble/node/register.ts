@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { BackendFeatureFactory } from '#app/backend/node/features.ts';
 import { createLocalEnsembleFeature } from '../service/register.ts';
+import { createSeedLoader } from './app-seeds.ts';
 import { createGuardProcessCommand } from './guard-command.ts';
 import { createLocalServerManager } from './local-servers.ts';
 import { startSampleClients } from './sample-clients.ts';
@@ -24,6 +25,7 @@ export const createBackend: BackendFeatureFactory = ({ files, dataDirectory, log
           'cannot start the cleanup process. If Zooscope is killed, the local servers may keep running',
         ),
     }),
+    prepareSeed: createSeedLoader(files.cliEntry),
     startSampleClients: (connectString, dir) => startSampleClients(connectString, dir, logger),
     readResource: (name) => readFile(join(files.resources, name), 'utf8'),
   });

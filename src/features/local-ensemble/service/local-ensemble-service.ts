@@ -5,7 +5,6 @@
 
 import { isOutageDeliberate } from '#app/ensemble/core/poll-result.ts';
 import { Emitter, type Event } from '#core/base/emitter.ts';
-import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import type {
   ApacheInstallationSearchReport,
   LocalServerEngineName,
@@ -22,7 +21,7 @@ import { ServiceKey } from '#app/shared/service/service-registry.ts';
 import { createRandomId } from '#app/shared/service/util/ids.ts';
 import { localEnsembleErrors } from '../core/messages.ts';
 import { checkEngineInstalled } from './engine-check.ts';
-import { openLocalClient, type LocalClientDeps } from './first-write.ts';
+import type { LocalClientDeps } from './first-write.ts';
 import { SampleClientsRunner } from './sample-clients-runner.ts';
 import { upsertLocalEnsembleProfile } from './local-profile.ts';
 import { LocalEnsembleRunner, type InitialDataWriter } from './ensemble-runner.ts';
@@ -33,7 +32,7 @@ import {
 } from './ensemble-controller.ts';
 import type { LocalEnsemblePlatformDeps } from './ports.ts';
 import { createServerRolePoller, type ServerRolePoller } from './role-poller.ts';
-import { installSampleTree } from './sample-tree.ts';
+import { prepareSeed, reportSeed, writeSample } from './initial-data.ts';
 import {
   assertBelowLocalEnsembleLimit,
   findFreeEnsembleName,
@@ -52,8 +51,8 @@ export type LocalServerAction =
 
 export interface LocalEnsembleService {
   list(): Promise<LocalEnsembleStatus[]>;
-  /** @param seed Writes initial data into the ensemble's directory before its first start. */
-  create(options: LocalEnsembleOptions, seed?: (dir: string) => Promise<void>): Promise<LocalEnsembleStatus>;
+  /** @param writeFiles Writes initial data into the ensemble's directory before its first start. */
+  create(options: LocalEnsembleOptions, writeFiles?: (dir: string) => Promise<void>): Promise<LocalEnsembleStatus>;
   findApache(zookeeper: string | null): Promise<ApacheInstallationSearchReport>;
   setKeepRunning(ensembleId: string, stays: boolean): Promise<LocalEnsembleStatus>;
   setEngine(ensembleId: string, engine: LocalServerEngineName, zookeeper: string | null): Promise<LocalEnsembleStatus>;
@@ -143,7 +142,7 @@ class EnsembleManager implements LocalEnsembleService {
     );
   }
 
-  async create(options: LocalEnsembleOptions, seed?: (dir: string) => Promise<void>): Promise<LocalEnsembleStatus> {
+  async create(options: LocalEnsembleOptions, writeFiles?: (dir: string) => Promise<void>): Promise<LocalEnsembleStatus> {
     const { ports } = this.#deps;
     const { name, servers: voters, observers, clientPort, engine, stays, sampleTree } = options;
     if (voters === 1 && observers > 0) throw new UsageError('BadOptions', localEnsembleErrors.observersNeedEnsemble());
@@ -151,10 +150,11 @@ class EnsembleManager implements LocalEnsembleService {
     const { servers } = await this.#document.get();
     assertBelowLocalEnsembleLimit(servers);
     const zookeeper = await checkEngineInstalled(ports.localServers, engine, options.zookeeper);
+    const seed = await prepareSeed(ports, options.seed);
 
     const ensembleId = createRandomId(ports.random);
     const { dir } = await ports.localServers.create(ensembleId, { servers: voters, observers, clientPort });
-    await seed?.(dir).catch(async (error: unknown) => {
+    await (writeFiles?.(dir) ?? seed?.configure(dir, voters + observers))?.catch(async (error: unknown) => {
       await ports.localServers.remove(dir);
       throw error;
     });
@@ -171,7 +171,18 @@ class EnsembleManager implements LocalEnsembleService {
       clients: sampleTree,
     });
     const entry = await this.#load(stored);
-    return this.#start(entry, sampleTree ? (signal) => this.#writeSample(entry.run, signal) : null);
+    if (seed === null) return this.#start(entry, sampleTree ? (signal) => writeSample(this.#deps, entry.run, signal) : null);
+
+    const status = await this.#start(entry, async (signal) => {
+      if (sampleTree) await writeSample(this.#deps, entry.run, signal);
+      await seed.load(entry.run.connectString ?? '', signal);
+    }).catch(async (error: unknown) => {
+      // Half a seed would pass for the whole, and would keep the name in use.
+      await this.remove(ensembleId, stored.name);
+      throw error;
+    });
+    reportSeed(seed, this.#deps.notices);
+    return status;
   }
 
   findApache(zookeeper: string | null): Promise<ApacheInstallationSearchReport> {
@@ -402,20 +413,6 @@ class EnsembleManager implements LocalEnsembleService {
   #publish(entry: EnsembleEntry): LocalEnsembleStatus {
     this.#onChanged(entry, false);
     return this.#describe(entry);
-  }
-
-  async #writeSample(run: LocalEnsembleRunner, signal: CancelSignal): Promise<void> {
-    const { ports } = this.#deps;
-    const text = await ports.readResource('sample-tree.json');
-    const client = openLocalClient(this.#deps, await run.pollRoles());
-    // On cancel, the servers stop. Close the client, or it would wait for them until its session times out.
-    const unsubscribe = onCancel(signal, () => void client.close());
-    try {
-      await installSampleTree(client, text, ports.hash);
-    } finally {
-      unsubscribe();
-      await client.close();
-    }
   }
 }
 

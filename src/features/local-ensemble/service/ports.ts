@@ -1,6 +1,7 @@
 /** The interfaces through which the local ensemble service uses processes and files. */
 
-import type { ApacheInstallationSearchReport, LocalServerEngineName, LocalServerConfigAndLog } from '../contract.ts';
+import type { CancelSignal } from '#core/base/signal.ts';
+import type { ApacheInstallationSearchReport, LocalServerEngineName, LocalServerConfigAndLog, SeedRequest } from '../contract.ts';
 
 export interface LocalServerExit {
   readonly code: number | null;
@@ -131,7 +132,23 @@ export interface SampleClients {
   stop(): Promise<void>;
 }
 
+/** A seed that has been validated. */
+export interface PreparedSeed {
+  /** The first znode that has a `sasl` ACL, if any. */
+  readonly saslPath: string | null;
+  /** The files of a folder that are skipped. */
+  readonly ignored: readonly string[];
+  /** Adds what the seed needs to each zoo.cfg. Call it before the servers start. */
+  configure(dir: string, serverCount: number): Promise<void>;
+  /** @throws UsageError `SeedFailed`. */
+  load(connectString: string, signal: CancelSignal): Promise<void>;
+}
+
+/** @throws UsageError if the file cannot be read or is invalid. */
+export type SeedLoader = (request: SeedRequest) => Promise<PreparedSeed>;
+
 export interface LocalEnsemblePlatformDeps {
+  readonly prepareSeed: SeedLoader;
   readonly localServers: LocalServerManager;
   /** Starts the sample clients. If this function is omitted, no sample clients run. */
   readonly startSampleClients?: (connectString: string, dir: string) => SampleClients;

@@ -10,6 +10,7 @@ import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { useLocalEnsemblesStore, DEFAULT_LOCAL_ENSEMBLE_OPTIONS, STANDARD_CLIENT_PORT } from './store.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
+import LocalPathField from '#app/shared/view/components/base/LocalPathField.vue';
 import SegmentedField from '#app/shared/view/components/base/SegmentedField.vue';
 import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
@@ -41,6 +42,9 @@ const stays = ref<boolean>(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.stays);
 /** Only the first ensemble gets sample data by default. Later ones are usually for the user's own data. */
 const sampleTree = ref<boolean>(store.ensembles.length === 0);
 const engineReady = ref<boolean>(true);
+const seedFile = ref<string>('');
+const allowsEdited = ref<boolean>(false);
+const documentText = ref<string>('');
 
 const toOptions = (...values: number[]): { value: number; label: string }[] =>
   values.map((value) => ({ value, label: String(value) }));
@@ -59,13 +63,23 @@ const portHint = computed(() => {
     ? t('localEnsemble.portHintOne')
     : t('localEnsemble.portHintLast', { last: firstPort.value + totalServers.value - 1 });
 });
+// The ensemble that is being created appears in the list before the dialog closes.
+const nameProblem = computed(() =>
+  !busy.value && store.ensembles.some((each) => each.name === name.value.trim()) ? t('localEnsemble.nameInUse') : undefined,
+);
+const hasSeed = computed(() => seedFile.value.trim() !== '');
+const mayHaveDocuments = computed(() => /\.(?:ya?ml|properties)$/i.test(seedFile.value.trim()));
+const documentProblem = computed(() =>
+  mayHaveDocuments.value && !/^(?:[1-9]\d*)?$/.test(documentText.value.trim()) ? t('localEnsemble.badDocument') : undefined,
+);
 const ready = computed(
-  () => portProblem.value === undefined && engineReady.value && name.value.trim().length <= MAX_NAME_LENGTH,
+  () => (portProblem.value ?? nameProblem.value ?? documentProblem.value) === undefined && engineReady.value && name.value.trim().length <= MAX_NAME_LENGTH,
 );
 
 async function create(): Promise<void> {
   const trimmedName = name.value.trim();
   const trimmedFolder = folder.value.trim();
+  const document = mayHaveDocuments.value ? Number(documentText.value) || null : null;
   const { profileId } = await store.create({
     name: trimmedName === '' ? null : trimmedName,
     servers: servers.value,
@@ -75,6 +89,7 @@ async function create(): Promise<void> {
     zookeeper: engine.value === 'apache' && trimmedFolder !== '' ? trimmedFolder : null,
     stays: stays.value,
     sampleTree: sampleTree.value,
+    ...(hasSeed.value && { seed: { file: seedFile.value.trim(), allowsEdited: allowsEdited.value, document } }),
   });
   // The ensemble exists now. If connecting fails, the dialog must not offer to create a second one.
   emit('close');
@@ -97,6 +112,7 @@ async function create(): Promise<void> {
       v-model="name"
       :label="t('localEnsemble.name')"
       :placeholder="t('localEnsemble.namePlaceholder')"
+      :problem="nameProblem"
       :disabled="busy"
     />
     <div class="pair">
@@ -149,6 +165,16 @@ async function create(): Promise<void> {
       :hint="t('localEnsemble.sampleTreeHint')"
       :disabled="busy"
     />
+    <LocalPathField v-model="seedFile" :label="t('localEnsemble.seed')" :hint="t('localEnsemble.seedHint')" :disabled="busy" />
+    <TextField
+      v-if="mayHaveDocuments"
+      v-model="documentText"
+      :label="t('localEnsemble.seedDocument')"
+      :hint="t('localEnsemble.seedDocumentHint')"
+      :problem="documentProblem"
+      :disabled="busy"
+    />
+    <Checkbox v-else-if="hasSeed" v-model="allowsEdited" :label="t('localEnsemble.seedEdited')" :disabled="busy" />
   </FormDialog>
 </template>
 

@@ -30,7 +30,7 @@ import { createArchiveOption, createNoArchiveOption, parseArchiveOption } from '
 import { applyConfigFileOptions, createConfigFileOptions, createConfigImportOptions } from './config-options.ts';
 import { applyPointInTimeOptions } from './data-dir-sides.ts';
 import type { AddTransferCommand, TransferCommandSpec } from './command-spec.ts';
-import { createKeepCountersOption, createNoKeepCountersOption } from './counter-options.ts';
+import { createKeepCountersOption, createKeepUsedCountersOption, createNoKeepCountersOption } from './counter-options.ts';
 import { addDeleteCommand } from './delete-command.ts';
 import {
   createExcludeOption,
@@ -197,6 +197,7 @@ function addMirrorCommands(add: AddTransferCommand): void {
         createEditedOption(),
         ...createConfigFileOptions(),
         ...createConfigImportOptions(),
+        createKeepUsedCountersOption(),
       ],
     },
     ([file = '', connect = '', path = ''], options) => ({
@@ -377,6 +378,7 @@ function toTransferSettings(
     acl: options.acl !== false && !keepsAcls,
     ...(keepsAcls && { inheritAcl: true }),
     ...(options.archive === false && { noArchive: true }),
+    ...(options.keepUsedCounters && { keepsUsedCounters: true }),
     ...(options.saveLarge && { saveLarge: true }),
     ephemerals: options.ephemerals === true,
     rate: options.rate ?? null,

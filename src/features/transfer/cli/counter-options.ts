@@ -13,3 +13,7 @@ export const createNoKeepCountersOption = (): Option =>
     '--no-keep-counters',
     'reset the sequence counters and versions. By default, new znodes keep those in use, and the job fails if that takes more than 10,000 steps',
   );
+
+/** It is for the seed of a local ensemble, whose steps disturb no other client. */
+export const createKeepUsedCountersOption = (): Option =>
+  new Option('--keep-used-counters', 'keep the counters that are in use, without a limit').hideHelp();

@@ -48,6 +48,7 @@ export function toTransferJobOptions(command: TransferCommand): JobOptions {
     ephemerals,
     acl,
     nodesPerSecondMax: rate,
+    ...(settings.keepsUsedCounters && { keepsUsedCounters: true }),
     // A dry run has no automatic archive.
     ...(dryRun && !settings.noArchive && { isUndoable: true }),
     accepts: listCommandAcceptances(command),

@@ -147,6 +147,7 @@ export interface TransferCommandSettings {
   readonly accessTo?: ConnectionAccessArguments;
   /** Whether an ensemble that is only read may be a server in read-only mode. */
   readonly canBeReadOnly?: true;
+  readonly keepsUsedCounters?: true;
   /** The session timeout to request from the server. */
   readonly sessionTimeoutMs: number;
   /** How long to wait for the first connection. It is set only by `--timeout`. */

@@ -19,6 +19,7 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly consistent?: boolean;
   readonly subpath?: string;
   readonly allowEdited?: true;
+  readonly keepUsedCounters?: true;
   readonly recursive?: true;
   readonly where?: string;
   readonly subtrees?: true;
