@@ -136,7 +136,6 @@ type RequestCode =
   | 'InvalidParams'
   | 'NotANumber'
   | 'NotLocal'
-  | 'NoFailover'
   | 'FormatFailed'
   | 'BadFormat'
   | 'NotUndoable';
@@ -198,7 +197,7 @@ export type NonUiErrorCode =
   | 'AmbiguousProfile'
   | 'Interrupted'
   | 'NoQuorum'
-  | 'SeedFailed'
+  | 'NoFailover'
   | 'NotConfirmed'
   | 'OnlyCopy'
   /** A deletion would read so many large values for its undo that the user must choose first. */

@@ -191,6 +191,7 @@ export const localEnsembleFailures = {
   NoZooKeeper: { layer: 'request', hint: null },
   NoJava: { layer: 'request', hint: null },
   EnsembleDirectory: { layer: 'app', hint: null },
+  SeedFailed: { layer: 'request', hint: null },
   BadSampleTree: { layer: 'app', hint: 'hint.report' },
 } as const satisfies FailureAdviceByCode;
 

@@ -110,6 +110,7 @@ export function startInteropApp(
     ...(dataDisk && { dataDisk }),
     ...(monitoring && { monitoring }),
     runFilter: createFilterRunner('resources'),
+    prepareSeed: () => Promise.reject(new Error('this test has no seeds')),
     readResource: (name) => readFile(new URL(`../../../resources/${name}`, import.meta.url), 'utf8'),
   };
   const services = createTestServices(ports);

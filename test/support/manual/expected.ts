@@ -128,6 +128,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope export /app': { ...EXPORT_EXPECTATION, given: IMPORT_CONNECTIONS_COMMAND, check: 'cat orders.jsonl' },
   'zooscope du zk-cs:2181': { says: /\/kafka/ },
   'zooscope sessions 127.0.0.1:2181 --expire': NEEDS_LOCAL_CLIENT,
+  'zooscope sessions 127.0.0.1:2181 --failover': NEEDS_LOCAL_CLIENT,
   'zooscope sessions 127.0.0.1:2181 --follow': NEEDS_LOCAL_CLIENT,
   'zooscope sessions zk-0:2181': { says: /worker .* zk-0:2181/ },
   'zooscope connections import --dry-run': {

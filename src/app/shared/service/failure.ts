@@ -140,7 +140,6 @@ const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, BuiltInAdvice>> = {
   FormatFailed: advice('app', null),
   BadFormat: advice('app', null),
   NotLocal: advice('request', null),
-  NoFailover: advice('request', null),
   Closed: advice('session', 'hint.reopen'),
   UnknownConnection: advice('app', 'hint.reopen'),
   UnknownProfile: advice('app', null),

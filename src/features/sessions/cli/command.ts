@@ -80,7 +80,7 @@ export function addSessionsCommands(
         "Print the requests and watch events of a local ensemble's clients",
         'zooscope sessions 127.0.0.1:2181 --follow',
       ],
-      ['Show what the latest failover did to each client', 'zooscope sessions 127.0.0.1:2181,127.0.0.1:2182 --failover'],
+      ['Show what the latest failover did to each client', 'zooscope sessions 127.0.0.1:2181 --failover'],
       [
         'Expire the session that owns an ephemeral znode',
         'zooscope sessions 127.0.0.1:2181 --expire /shop/members/cart',

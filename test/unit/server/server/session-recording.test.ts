@@ -1,6 +1,7 @@
 /** Tests what a server records about its clients, through the socket's client. Requests are encoded independently. */
 
 import { describe, expect, test } from 'vitest';
+import { silentLogger } from '#core/base/logger.ts';
 import type { SessionSockets } from '#core/model/session-socket.ts';
 import { isFailedRequest, type SessionEvent } from '#core/model/session-timeline.ts';
 import { OpCode } from '#core/wire/op-code.ts';
@@ -8,6 +9,8 @@ import { formatSessionEvent } from '#features/sessions/core/event-text.ts';
 import { findRecordedEnsemble, RecordedEnsemble } from '#features/sessions/service/recorded-ensemble.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { answerSessionSocketRequest } from '#server/clients/recording/session-socket-calls.ts';
+import { restoreRecorder } from '#server/clients/recording/recording-file.ts';
+import { RecordingSaver } from '#server/clients/recording/recording-saver.ts';
 import { juteEncoders } from '#test/support/raw-client.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
 
@@ -242,5 +245,90 @@ describe('watches and control', () => {
     expect(await find(sessionId, 2181)).toBeInstanceOf(RecordedEnsemble);
     expect(await find(sessionId + 1n, 2181)).toBeNull();
     expect(await find(sessionId, 2182)).toBeNull();
+  });
+});
+
+describe('the saved recording', () => {
+  async function startSaving() {
+    const started = await start();
+    const { recorder, clock } = started.harness;
+    const disk = { chunks: [] as Uint8Array[], writes: 0, isFull: false };
+    const append = (chunks: readonly Uint8Array[]): void => {
+      if (disk.isFull) throw new Error('ENOSPC');
+      disk.writes++;
+      disk.chunks.push(Buffer.concat(chunks));
+    };
+    const remove = (): void => void (disk.chunks = []);
+    const replace = (chunks: readonly Uint8Array[]): void => (remove(), append(chunks));
+    const saver = new RecordingSaver(recorder, { file: { append, replace, remove }, clock, logger: silentLogger });
+
+    /** Reads the ensemble as if its server had been killed now. */
+    const kill = (bytes = Buffer.concat(disk.chunks)): RecordedEnsemble => {
+      const sockets: SessionSockets = {
+        ...started.deps.sockets,
+        send: () => Promise.resolve(null),
+        isRunning: () => Promise.resolve(false),
+        stampSaved: () => Promise.resolve('stamp'),
+        readSaved: () => Promise.resolve({ bytes, exitedAtMs: null }),
+      };
+      return new RecordedEnsemble({ sockets, clock }, RUNNING);
+    };
+    const restoreWatches = (session: bigint) =>
+      restoreRecorder(clock, { bytes: Buffer.concat(disk.chunks), exitedAtMs: null }, false)?.sessions.get(session)
+        ?.spans[0]?.watches;
+    return { ...started, disk, saver, kill, restoreWatches };
+  }
+
+  const listKinds = async (ensemble: RecordedEnsemble, session: bigint): Promise<string[]> =>
+    (await ensemble.readTimeline(session, null)).events.map(({ kind }) => kind);
+
+  test('ends with a gap after a kill, and lacks nothing after an announced one', async () => {
+    const { harness, saver, kill } = await startSaving();
+    const client = await harness.join();
+    await client.request(OpCode.exists, read('/saved'));
+    await harness.clock.advance(100);
+    await client.request(OpCode.exists, read('/unsaved'));
+    expect(await listKinds(kill(), client.sessionId)).toEqual(['connected', 'request', 'gap']);
+
+    saver.prepareForSignal();
+    await client.request(OpCode.exists, read('/last'));
+    const kinds = await listKinds(kill(), client.sessionId);
+    expect(kinds).toEqual(['connected', 'request', 'request', 'request', 'disconnected']);
+    expect(await kill().listFailovers()).toMatchObject([{ isEstimate: false, clients: [{ outcome: 'waiting' }] }]);
+  });
+
+  test('has unknown watches only while a change of them is unsaved, and is not written at rest', async () => {
+    const { harness, disk, restoreWatches } = await startSaving();
+    const client = await harness.join();
+    await client.request(OpCode.exists, read('/a', true));
+    expect(restoreWatches(client.sessionId)).toBeNull();
+
+    await harness.clock.advance(100);
+    await client.request(OpCode.exists, read('/b'));
+    expect(restoreWatches(client.sessionId)).toEqual([{ kind: 'exists', path: '/a' }]);
+
+    await harness.clock.advance(100);
+    const { writes } = disk;
+    await client.request(OpCode.ping, undefined, -2);
+    await harness.clock.advance(3_000);
+    expect(disk.writes).toBe(writes);
+  });
+
+  test('ignores a frame that was cut off, and a damaged file', async () => {
+    const { harness, disk, kill } = await startSaving();
+    const client = await harness.join();
+    await client.request(OpCode.exists, read('/a'));
+    await harness.clock.advance(100);
+    expect(await listKinds(kill(Buffer.concat(disk.chunks).subarray(0, -1)), client.sessionId)).toEqual(['connected', 'gap']);
+    expect(await kill(Buffer.alloc(64)).listSessions()).toEqual({ sessions: [], downServers: [1] });
+  });
+
+  test('is deleted if the disk is full, while the server keeps serving', async () => {
+    const { harness, disk, readText } = await startSaving();
+    disk.isFull = true;
+    const client = await harness.join();
+    await client.request(OpCode.exists, read('/a'));
+    expect(disk.chunks).toEqual([]);
+    expect(await readText(client.sessionId)).toHaveLength(2);
   });
 });

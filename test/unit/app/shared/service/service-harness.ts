@@ -396,6 +396,7 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
     transfer,
     sessionsFolder: transfer.sessions,
     runFilter: options.runFilter ?? createFilterRunner('resources'),
+    prepareSeed: () => Promise.reject(new Error('this test has no seeds')),
     readResource: async (name) => readFileSync(new URL(`../../../../../resources/${name}`, import.meta.url), 'utf8'),
     askServer,
     // AdminServer replies come from the same map as four-letter commands, keyed by address and command.

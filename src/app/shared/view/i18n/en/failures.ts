@@ -166,7 +166,6 @@ export const errorMessages = {
   NotANumber: 'The znode’s data is not a number',
   FormatFailed: 'The custom format failed',
   BadFormat: 'Cannot change the custom format',
-  NoFailover: 'No failover has been recorded',
   NotLocal: 'This action is available only for local ensembles',
   UnknownConnection: 'The connection is no longer open',
   UnknownProfile: 'The saved connection no longer exists',

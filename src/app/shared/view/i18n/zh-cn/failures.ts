@@ -169,7 +169,6 @@ export const errorMessages: TranslationOf<typeof enError> = {
   NotANumber: '节点数据不是数字',
   FormatFailed: '自定义格式转换失败',
   BadFormat: '无法修改自定义格式',
-  NoFailover: '没有故障转移记录',
   NotLocal: '此操作仅适用于本地集群',
   UnknownConnection: '该连接已关闭',
   UnknownProfile: '已保存的连接不存在或已被删除',

@@ -188,6 +188,7 @@ export const localEnsembleMessages = {
       NoZooKeeper: 'Apache ZooKeeper was not found',
       NoJava: 'Java was not found',
       EnsembleDirectory: 'The local ensemble’s directory cannot be used',
+      SeedFailed: 'The seed could not be loaded',
       BadSampleTree: 'The sample data cannot be read',
     },
     reason: {

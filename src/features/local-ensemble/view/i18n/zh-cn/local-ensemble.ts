@@ -173,6 +173,7 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
       NoZooKeeper: '未找到 Apache ZooKeeper',
       NoJava: '未找到 Java',
       EnsembleDirectory: '无法使用本地集群的目录',
+      SeedFailed: '无法加载初始数据',
       BadSampleTree: '无法读取示例数据',
     },
     reason: {
