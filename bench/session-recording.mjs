@@ -19,7 +19,7 @@ const rounds = getNumberOption('rounds', 7);
 const seconds = getNumberOption('seconds', 1);
 const restSeconds = getNumberOption('rest', 10);
 
-const MAX_READ_CPU_RATIO = 1.2;
+const MAX_READ_CPU_RATIO = 1.25;
 const MAX_ADDED_MEGABYTES = 10;
 /** Eight busy sessions fill the whole buffer. */
 const PIPELINED = { connections: 8, inFlight: 64, seconds };

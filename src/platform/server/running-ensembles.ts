@@ -7,7 +7,13 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, readFile, realpath, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { encodeSocketMessage, SESSION_SOCKET_VERSION, type RunningEnsemble, type RunningServer, type SessionSockets } from '../../core/model/session-socket.ts';
+import {
+  encodeSocketMessage,
+  SESSION_SOCKET_VERSION,
+  type RunningEnsemble,
+  type RunningServer,
+  type SessionSockets,
+} from '../../core/model/session-socket.ts';
 import {
   findPrivateTempDirectory,
   isInstanceLockHeld,

@@ -79,7 +79,12 @@ for address in args:
   const startingWith = ({ address }: Server): string =>
     [address, ...connect.split(',').filter((each) => each !== address)].join();
 
-  async function startKazooOn(server: Server, name: string, timeoutSeconds = 30, hosts = connect): Promise<KazooClient> {
+  async function startKazooOn(
+    server: Server,
+    name: string,
+    timeoutSeconds = 30,
+    hosts = connect,
+  ): Promise<KazooClient> {
     const kazoo = await startKazoo(server.address, { timeoutSeconds });
     onTestFinished(() => kazoo.kill());
     await kazoo.run(KAZOO_WORK, { name, hosts });
@@ -201,7 +206,9 @@ for address in args:
     await sleep(SAVED_AFTER_MS);
     process.kill(paused.pid, 'SIGSTOP');
     try {
-      await expect.poll(async () => listStates(await curator.send('log')), { timeout: 30_000 }).toContain('RECONNECTED');
+      await expect
+        .poll(async () => listStates(await curator.send('log')), { timeout: 30_000 })
+        .toContain('RECONNECTED');
     } finally {
       process.kill(paused.pid, 'SIGCONT');
     }

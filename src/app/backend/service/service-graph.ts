@@ -119,7 +119,8 @@ function listWrittenRoots({ name, payload }: ServiceEvent): string[] {
 function createCoreServices(ports: PlatformAdapters, emit: ServiceEventEmitFn, hooks: AppLifecycleHooks): CoreServices {
   const { clock, random, logger, secrets } = ports;
   const ownSessions = new OwnSessions();
-  const openClient: CoreServices['openClient'] = (options) => ownSessions.add((ports.openClient ?? connectZooKeeper)(options));
+  const openClient: CoreServices['openClient'] = (options) =>
+    ownSessions.add((ports.openClient ?? connectZooKeeper)(options));
   const askServer = ports.askServer ?? createFourLetterSender(ports);
 
   const notices = createUserNotificationService(clock, random, logger, emit);

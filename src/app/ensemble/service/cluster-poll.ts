@@ -90,6 +90,8 @@ export async function pollAllServers(
     ...queries,
     current: name === current,
     figures: withMetrics,
+    // Only the first poll keeps the user waiting.
+    overlapsCommands: pollState.servers.length === 0,
     signal,
   });
 

@@ -41,6 +41,11 @@ export interface StatusQueryDeps extends FourLetterDeps {
   readonly current: boolean;
   /** Whether to fetch metrics with `mntr`. If false, only `srvr` is sent. */
   readonly figures: boolean;
+  /**
+   * Whether to send `mntr` without waiting for the reply to `srvr`. That saves two round trips, but `srvr` may then
+   * count the connection of `mntr`.
+   */
+  readonly overlapsCommands?: boolean;
   readonly signal: CancelSignal | undefined;
 }
 
@@ -54,9 +59,13 @@ export async function queryServerStatus(server: ServerAddress, deps: StatusQuery
   const emptyStatus = createEmptyStatus(formatServer(server), deps.current, clock.wallMs());
   const startedMs = clock.monotonicMs();
   try {
-    let text = await sendUnlessRefused(deps, server, 'srvr', signal);
+    const srvr = sendUnlessRefused(deps, server, 'srvr', signal);
+    let earlyMntr = deps.figures && deps.overlapsCommands === true ? sendUnlessRefused(deps, server, 'mntr', signal) : null;
+    earlyMntr?.catch(() => undefined);
+    let text = await srvr;
     let roundTripMs = clock.monotonicMs() - startedMs;
     if (text === '') {
+      earlyMntr = null;
       await cancellableSleep(clock, RETRY_DELAY_MS, signal);
       const retryStartedMs = clock.monotonicMs();
       text = await sendUnlessRefused(deps, server, 'srvr', signal);
@@ -71,9 +80,8 @@ export async function queryServerStatus(server: ServerAddress, deps: StatusQuery
         refused: listRefused(server, deps),
         ...describeUnusableReply(text),
       };
-    // `srvr` counts every open connection, so `mntr` must not be in flight at the same time.
     const mntr = deps.figures
-      ? await sendUnlessRefused(deps, server, 'mntr', signal).catch(ignoreZooErrorUnlessCancelled)
+      ? await (earlyMntr ?? sendUnlessRefused(deps, server, 'mntr', signal)).catch(ignoreZooErrorUnlessCancelled)
       : null;
     const details =
       report.product === 'keeper'

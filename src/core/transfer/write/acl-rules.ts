@@ -90,7 +90,15 @@ export function findCounterBlockedByAcl(
  * known yet whether the counter is in use, so this covers only a parent that needs a temporary ACL anyway.
  */
 export function findDefaultCounterBlockedByAcl(
-  { keepsCreatedCounters, session, maxCounterSteps = MAX_DEFAULT_COUNTER_STEPS }: { readonly keepsCreatedCounters: boolean; readonly session: SessionIdentities; readonly maxCounterSteps?: number | undefined },
+  {
+    keepsCreatedCounters,
+    session,
+    maxCounterSteps = MAX_DEFAULT_COUNTER_STEPS,
+  }: {
+    readonly keepsCreatedCounters: boolean;
+    readonly session: SessionIdentities;
+    readonly maxCounterSteps?: number | undefined;
+  },
   { stat, implied }: NodeRecord,
   acl: readonly Acl[] | null,
   hasChildren: boolean,

@@ -86,7 +86,11 @@ const columns = computed((): TableColumn<ClusterEventRow>[] => [
     text: formatLeader,
     title: ({ election }) => election?.server ?? '',
   },
-  { key: 'elected', label: t(hasFailovers.value ? 'sessions.failover.time' : 'cluster.elections.elected'), wraps: true },
+  {
+    key: 'elected',
+    label: t(hasFailovers.value ? 'sessions.failover.time' : 'cluster.elections.elected'),
+    wraps: true,
+  },
   { key: 'leaderless', label: t('cluster.elections.leaderless'), numeric: true, text: formatLeaderless },
 ]);
 </script>
@@ -95,7 +99,11 @@ const columns = computed((): TableColumn<ClusterEventRow>[] => [
   <ViewSection
     v-if="rows.length > 0 || !isStandalone"
     :title="title"
-    :note="hasFailovers ? t('sessions.failover.source') : t('cluster.elections.source', { days: DOWNSAMPLED_RETENTION_MS / MS_PER_DAY })"
+    :note="
+      hasFailovers
+        ? t('sessions.failover.source')
+        : t('cluster.elections.source', { days: DOWNSAMPLED_RETENTION_MS / MS_PER_DAY })
+    "
     :empty-text="rows.length === 0 ? t('cluster.elections.none') : undefined"
   >
     <template v-if="rows.length > ROWS_AT_FIRST" #actions>

@@ -111,7 +111,11 @@ export function addEnsembleCommand(program: Command, onParsed: (command: Ensembl
       addSeed,
     )
     .option('--allow-edited', 'accept a seed that is an edited export, even if its checksum and counts do not match')
-    .option('--document <number>', 'read only this document of a seed that is a configuration file', createIntegerParser(1))
+    .option(
+      '--document <number>',
+      'read only this document of a seed that is a configuration file',
+      createIntegerParser(1),
+    )
     .option(
       '-D <name=value>',
       'set a system property of the servers, as with zooscope server (repeatable)',
@@ -207,7 +211,8 @@ function validateOptions({
   allowEdited,
   document,
 }: RawOptions): string | null {
-  if (seed === undefined && (allowEdited ?? document) !== undefined) return '--allow-edited and --document require --seed';
+  if (seed === undefined && (allowEdited ?? document) !== undefined)
+    return '--allow-edited and --document require --seed';
   if ([exec, detach, stop].filter((one) => one !== undefined).length > 1)
     return 'specify only one of --exec, --detach and --stop';
   if (exec?.trim() === '') return '--exec requires a command';

@@ -137,7 +137,8 @@ async function launchInDirectory(
     await checkEnsemblePortsFree(opened.layouts);
     const seeds = await planSeeds(command, directory, opened.fresh, stderr);
     await opened.write();
-    if (seeds.some(({ saslPath }) => saslPath !== null)) await enableSaslAcls(opened.layouts.map(({ configFile }) => configFile));
+    if (seeds.some(({ saslPath }) => saslPath !== null))
+      await enableSaslAcls(opened.layouts.map(({ configFile }) => configFile));
     const running = { directory, servers: opened.layouts };
     const withdraw = await publishRunningEnsemble(options.dataDirectory, running);
     return await new EnsembleLaunch(directory, opened, engine, guard, options).run(seeds).finally(withdraw);

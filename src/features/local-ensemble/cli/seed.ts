@@ -31,7 +31,7 @@ export interface SeedOptions {
  * @throws UsageError if a file cannot be read or imported.
  */
 export async function planSeeds(
-  { seeds: files, allowsEdited = false, document = null }: EnsembleCommand,
+  { seeds: files, allowsEdited, document }: EnsembleCommand,
   directory: string,
   isNewEnsemble: boolean,
   stderr: (line: string) => void,
@@ -45,9 +45,11 @@ export async function planSeeds(
 
   const seeds: Seed[] = [];
   for (const file of files) {
-    const seed = await readSeed({ file, allowsEdited, document }).catch((error: unknown) => {
-      throw error instanceof UsageError ? new UsageError(error.code, `--seed ${file}: ${error.message}`) : error;
-    });
+    const seed = await readSeed({ file, allowsEdited: allowsEdited === true, document: document ?? null }).catch(
+      (error: unknown) => {
+        throw error instanceof UsageError ? new UsageError(error.code, `--seed ${file}: ${error.message}`) : error;
+      },
+    );
     seeds.push(seed);
   }
   await writeFile(marker, '');
@@ -71,11 +73,7 @@ async function prepareLogin({ command: { properties }, env }: SeedOptions) {
  *
  * @throws UsageError SeedFailed if an import is incomplete.
  */
-export async function importSeeds(
-  seeds: readonly Seed[],
-  connectString: string,
-  options: SeedOptions,
-): Promise<void> {
+export async function importSeeds(seeds: readonly Seed[], connectString: string, options: SeedOptions): Promise<void> {
   if (seeds.length === 0) return;
   const { cliEntry, command, stderr, signal } = options;
   const login = await prepareLogin(options);

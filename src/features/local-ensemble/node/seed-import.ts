@@ -5,6 +5,7 @@
 
 import { appendFile } from 'node:fs/promises';
 import type { CancelSignal } from '#core/base/signal.ts';
+import { decodeUtf8 } from '#core/base/utf8.ts';
 import type { ConfigFormat } from '#core/model/config-formats.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
@@ -26,8 +27,9 @@ const IMPORT_FLAGS = [
   ...['--accept-plain-text', '--accept-acl', '--accept-placeholders', '--no-check-syntax'],
   ...['--skip-ignored', '--keep-used-counters'],
 ];
-/** An entry of an ACL in an export starts with this, as in `"sasl:kafka:cdrwa"`. */
-const SASL_ENTRY_START = Buffer.from('sasl:');
+const SASL_SCHEME = 'sasl';
+/** Matches a text that starts with `//` or a block comment. */
+const LEADING_COMMENT = /^\s*\/[/*]/;
 
 export interface Seed {
   readonly file: string;
@@ -56,7 +58,10 @@ async function findFormat(input: ExportInput): Promise<ConfigFormat | null> {
   if (inferred !== null || !/\.json$/i.test(input.name) || (await input.folder?.exists()) === true) return inferred;
 
   // No export starts with a comment. Read as JSON, such a file gets an error that names it.
-  for await (const chunk of input.chunks()) return /^\s*\/[/*]/.test(new TextDecoder().decode(chunk)) ? 'json' : null;
+  for await (const chunk of input.chunks()) {
+    const text = decodeUtf8(chunk);
+    if (text.trim() !== '') return LEADING_COMMENT.test(text) ? 'json' : null;
+  }
   return null;
 }
 
@@ -64,25 +69,28 @@ async function findFormat(input: ExportInput): Promise<ConfigFormat | null> {
 function watchForSasl(input: ExportInput): { readonly input: ExportInput; readonly isFound: () => boolean } {
   let isFound = false;
   async function* chunks(from?: number): AsyncGenerator<Uint8Array> {
-    let tail = Buffer.alloc(0);
+    let tail = '';
     for await (const chunk of input.chunks(from)) {
-      const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length);
-      const seam = Buffer.concat([tail, bytes.subarray(0, SASL_ENTRY_START.length)]);
-      isFound ||= bytes.includes(SASL_ENTRY_START) || seam.includes(SASL_ENTRY_START);
-      tail = Buffer.from(bytes.subarray(-SASL_ENTRY_START.length));
+      const text = isFound ? '' : decodeUtf8(chunk);
+      isFound ||= text.includes(SASL_SCHEME) || (tail + text.slice(0, SASL_SCHEME.length)).includes(SASL_SCHEME);
+      tail = text.slice(-SASL_SCHEME.length);
       yield chunk;
     }
   }
   return { input: { ...input, chunks }, isFound: () => isFound };
 }
 
-async function inspectRecords(validated: ValidatedExportFile, root: string): Promise<Pick<Seed, 'saslPath' | 'ignored'>> {
+async function inspectRecords(
+  validated: ValidatedExportFile,
+  root: string,
+): Promise<Pick<Seed, 'saslPath' | 'ignored'>> {
   const ignored: string[] = [];
   let saslPath: string | null = null;
   for await (const batch of validated.records()) {
     for (const { path, acl, isStray } of batch) {
       if (isStray === true) ignored.push(path);
-      if (saslPath === null && acl?.some(({ scheme }) => scheme === 'sasl') === true) saslPath = toAbsolutePath(root, path);
+      if (saslPath === null && acl?.some(({ id }) => id.scheme === SASL_SCHEME) === true)
+        saslPath = toAbsolutePath(root, path);
     }
   }
   return { saslPath, ignored };

@@ -142,7 +142,10 @@ class EnsembleManager implements LocalEnsembleService {
     );
   }
 
-  async create(options: LocalEnsembleOptions, writeFiles?: (dir: string) => Promise<void>): Promise<LocalEnsembleStatus> {
+  async create(
+    options: LocalEnsembleOptions,
+    writeFiles?: (dir: string) => Promise<void>,
+  ): Promise<LocalEnsembleStatus> {
     const { ports } = this.#deps;
     const { name, servers: voters, observers, clientPort, engine, stays, sampleTree } = options;
     if (voters === 1 && observers > 0) throw new UsageError('BadOptions', localEnsembleErrors.observersNeedEnsemble());
@@ -171,7 +174,8 @@ class EnsembleManager implements LocalEnsembleService {
       clients: sampleTree,
     });
     const entry = await this.#load(stored);
-    if (seed === null) return this.#start(entry, sampleTree ? (signal) => writeSample(this.#deps, entry.run, signal) : null);
+    if (seed === null)
+      return this.#start(entry, sampleTree ? (signal) => writeSample(this.#deps, entry.run, signal) : null);
 
     const status = await this.#start(entry, async (signal) => {
       if (sampleTree) await writeSample(this.#deps, entry.run, signal);

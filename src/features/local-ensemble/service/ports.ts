@@ -1,7 +1,12 @@
 /** The interfaces through which the local ensemble service uses processes and files. */
 
 import type { CancelSignal } from '#core/base/signal.ts';
-import type { ApacheInstallationSearchReport, LocalServerEngineName, LocalServerConfigAndLog, SeedRequest } from '../contract.ts';
+import type {
+  ApacheInstallationSearchReport,
+  LocalServerEngineName,
+  LocalServerConfigAndLog,
+  SeedRequest,
+} from '../contract.ts';
 
 export interface LocalServerExit {
   readonly code: number | null;

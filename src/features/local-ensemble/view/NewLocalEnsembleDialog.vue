@@ -65,15 +65,22 @@ const portHint = computed(() => {
 });
 // The ensemble that is being created appears in the list before the dialog closes.
 const nameProblem = computed(() =>
-  !busy.value && store.ensembles.some((each) => each.name === name.value.trim()) ? t('localEnsemble.nameInUse') : undefined,
+  !busy.value && store.ensembles.some((each) => each.name === name.value.trim())
+    ? t('localEnsemble.nameInUse')
+    : undefined,
 );
 const hasSeed = computed(() => seedFile.value.trim() !== '');
 const mayHaveDocuments = computed(() => /\.(?:ya?ml|properties)$/i.test(seedFile.value.trim()));
 const documentProblem = computed(() =>
-  mayHaveDocuments.value && !/^(?:[1-9]\d*)?$/.test(documentText.value.trim()) ? t('localEnsemble.badDocument') : undefined,
+  mayHaveDocuments.value && !/^(?:[1-9]\d*)?$/.test(documentText.value.trim())
+    ? t('localEnsemble.badDocument')
+    : undefined,
 );
 const ready = computed(
-  () => (portProblem.value ?? nameProblem.value ?? documentProblem.value) === undefined && engineReady.value && name.value.trim().length <= MAX_NAME_LENGTH,
+  () =>
+    (portProblem.value ?? nameProblem.value ?? documentProblem.value) === undefined &&
+    engineReady.value &&
+    name.value.trim().length <= MAX_NAME_LENGTH,
 );
 
 async function create(): Promise<void> {
@@ -165,7 +172,12 @@ async function create(): Promise<void> {
       :hint="t('localEnsemble.sampleTreeHint')"
       :disabled="busy"
     />
-    <LocalPathField v-model="seedFile" :label="t('localEnsemble.seed')" :hint="t('localEnsemble.seedHint')" :disabled="busy" />
+    <LocalPathField
+      v-model="seedFile"
+      :label="t('localEnsemble.seed')"
+      :hint="t('localEnsemble.seedHint')"
+      :disabled="busy"
+    />
     <TextField
       v-if="mayHaveDocuments"
       v-model="documentText"

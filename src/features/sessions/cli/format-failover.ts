@@ -17,11 +17,13 @@ const OUTCOME_TEXTS: Record<ClientOutcome, string> = {
 
 const CAUSE_TEXTS = { killed: 'was killed or crashed', stopped: 'was stopped', paused: 'was paused' };
 
-const formatDuration = (ms: number): string => (ms < MS_PER_SECOND ? `${ms} ms` : `${(ms / MS_PER_SECOND).toFixed(1)} s`);
+const formatDuration = (ms: number): string =>
+  ms < MS_PER_SECOND ? `${ms} ms` : `${(ms / MS_PER_SECOND).toFixed(1)} s`;
 
 function describeCause({ lostServers, waitingServers, election }: Failover): string {
   const parts = lostServers.map(({ server, cause }) => `server ${server} ${CAUSE_TEXTS[cause]}`);
-  if (election !== null) parts.push(`server ${election.leader} was elected after ${formatDuration(election.leaderlessMs)}`);
+  if (election !== null)
+    parts.push(`server ${election.leader} was elected after ${formatDuration(election.leaderlessMs)}`);
   parts.push(...waitingServers.map((server) => `server ${server} has no quorum`));
   return parts.join(', ') || 'a server left the quorum';
 }

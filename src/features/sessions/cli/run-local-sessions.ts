@@ -85,7 +85,9 @@ async function openRecordedEnsemble(
 
 /** Behind a tunnel or a proxy, a loopback address is another machine's. */
 const isDirectLoopback = ({ connect, access }: CliEnsembleConnection): boolean =>
-  access !== undefined && !usesTunnelOrProxy(access) && parseConnectString(connect).servers.every(({ host }) => isLoopback(host));
+  access !== undefined &&
+  !usesTunnelOrProxy(access) &&
+  parseConnectString(connect).servers.every(({ host }) => isLoopback(host));
 
 function isSettled({ atMs, clients }: Failover, nowMs: number): boolean {
   if (clients.some(({ outcome }) => outcome === 'waiting')) return false;

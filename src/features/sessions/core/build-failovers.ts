@@ -16,6 +16,7 @@ import { END_OUTCOMES, type Failover, type FailoverClient } from './failover.ts'
 
 /** A client opens its new session within this time after the expiry, or after the servers have returned. */
 const MAX_SUCCESSOR_DELAY_MS = 30_000;
+const MAX_STALL_MS = 6_000;
 
 /** A session that has lost a connection in a failover. */
 interface Interruption {
@@ -181,8 +182,16 @@ function findElection(
   return { epoch: won.electedEpoch, leader: won.server, leaderlessMs: Math.round(won.untilMs - first.atMs) };
 }
 
+/** Whether the whole ensemble was stopped without clients, or a busy machine has stalled a server without harm. */
+function isUneventful({ clients }: Failover, group: readonly DatedOutage[], serverCount: number): boolean {
+  if (clients.some(({ outcome }) => outcome !== 'connected')) return false;
+  const isStall = ({ timing, fromMs, untilMs }: DatedOutage): boolean =>
+    timing === 'approximate' && (untilMs ?? Infinity) - fromMs < MAX_STALL_MS;
+  return group.every(isStall) || group.filter(({ cause }) => cause === 'stopped').length >= serverCount;
+}
+
 /**
- * Returns the failovers, the latest first. Stopping the whole ensemble is none, unless it had clients.
+ * Returns the failovers, the latest first.
  *
  * @param serverCount The number of servers, including any without a history.
  */
@@ -198,15 +207,15 @@ export function buildFailovers(histories: readonly NumberedHistory[], serverCoun
       atMs,
       isEstimate: group.some(({ timing }) => timing !== 'exact'),
       lostServers: group.flatMap(({ server, cause }) => (cause === 'notServing' ? [] : [{ server, cause }])),
-      waitingServers: group.filter((each) => each.cause === 'notServing' && each.untilMs === null).map((each) => each.server),
+      waitingServers: group
+        .filter((each) => each.cause === 'notServing' && each.untilMs === null)
+        .map((each) => each.server),
       election: findElection(group, outages, serverCount),
       clients: describeClients(group, sessions, nowMs),
       isComplete: histories.length === serverCount && histories.every((each) => each.forgottenUntilMs < fromMs),
     };
   });
-  const isQuietShutdown = ({ lostServers, clients }: Failover): boolean =>
-    clients.length === 0 && lostServers.filter(({ cause }) => cause === 'stopped').length >= serverCount;
-  return failovers.filter((failover) => !isQuietShutdown(failover)).reverse();
+  return failovers.filter((failover, at) => !isUneventful(failover, groups[at] ?? [], serverCount)).reverse();
 }
 
 /** Returns the sessions whose watches the reports need: the interrupted ones, and any that may succeed an ended one. */

@@ -64,7 +64,8 @@ export function formatSessionEvent(
   ].join('\n');
 }
 
-export const describeWatch = ({ kind, path }: SessionWatch): string => `${WATCH_NAMES[kind]} on ${escapeForDisplay(path)}`;
+export const describeWatch = ({ kind, path }: SessionWatch): string =>
+  `${WATCH_NAMES[kind]} on ${escapeForDisplay(path)}`;
 
 const toDetail = (text: string, isFailure = false): string => `${isFailure ? '!' : ' '}   ${text}`;
 const describeOmitted = (count = 0): string[] => (count === 0 ? [] : [toDetail(`(and ${formatCount(count)} more)`)]);

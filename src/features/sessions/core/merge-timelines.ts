@@ -43,7 +43,7 @@ export function mergeTimelines(
   nowMs: number,
 ): MergedTimeline {
   const pages = replies.flatMap(({ page }) => page ?? []);
-  const mayHaveGaps = !pages.some((page) => page.isWholeHistory);
+  const mayHaveGaps = !replies.some(({ page, isSilent }) => page?.isWholeHistory === true && isSilent !== true);
   const horizonMs = Math.min(...pages.map(getCompleteUntilMs));
   const createdAtMs = getEarliestCreation(pages);
 

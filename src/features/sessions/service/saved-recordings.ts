@@ -15,7 +15,10 @@ export interface SavedReply {
 export class SavedRecordings {
   readonly #sockets: SessionSockets;
   readonly #clock: Clock;
-  readonly #restored = new Map<number, { readonly stamp: string; readonly recorder: Promise<SessionRecorder | null> }>();
+  readonly #restored = new Map<
+    number,
+    { readonly stamp: string; readonly recorder: Promise<SessionRecorder | null> }
+  >();
 
   constructor(sockets: SessionSockets, clock: Clock) {
     this.#sockets = sockets;

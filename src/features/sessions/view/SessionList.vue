@@ -79,7 +79,9 @@ const endedRows = computed(() =>
     .filter((each) => matchesEndedSession(each, filterText.value) || usedPath.sessions.value.has(each.session)),
 );
 const ownCount = computed(() => (showsEnded.value ? endedSessions.value : allSessions.value).filter(isOwn).length);
-const hasRows = computed(() => filterText.value.trim() !== '' || (showsEnded.value ? endedRows : rows).value.length > 0);
+const hasRows = computed(
+  () => filterText.value.trim() !== '' || (showsEnded.value ? endedRows : rows).value.length > 0,
+);
 const columns = useSessionTableColumns(() => report.value);
 const reportingServerCount = computed(
   () => report.value?.servers.filter(({ listSource }) => listSource !== null).length ?? 0,
@@ -160,7 +162,8 @@ watch(
   () => [state.value.selected, recording !== null],
   () => {
     const { selected: chosen } = state.value;
-    if (chosen !== null) chosenList.value = endedSessions.value.some(({ session }) => session === chosen) ? 'ended' : 'live';
+    if (chosen !== null)
+      chosenList.value = endedSessions.value.some(({ session }) => session === chosen) ? 'ended' : 'live';
   },
   { immediate: true },
 );
@@ -198,7 +201,12 @@ runWhileOnScreen(
 
     <template v-if="showsEnded">
       <DownServersNote :servers="recording?.downServers ?? []" />
-      <ErrorNote v-if="usedPath.failure.value" compact :failure="usedPath.failure.value" :title="t('sessions.recording.failed')" />
+      <ErrorNote
+        v-if="usedPath.failure.value"
+        compact
+        :failure="usedPath.failure.value"
+        :title="t('sessions.recording.failed')"
+      />
       <EndedSessionsTable v-if="hasRows" v-model:selected="selected" :rows="endedRows" />
       <EmptyState v-else-if="recording?.downServers.length === 0" compact :text="t('sessions.recording.noneEnded')" />
     </template>

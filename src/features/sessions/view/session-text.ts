@@ -16,7 +16,10 @@ const stripPort = (address: string | null): string | null => address?.replace(/:
 export const getSessionRequestLoad = ({ perSecond, requests }: ClientSession): number => perSecond ?? requests ?? 0;
 
 /** Returns a session's ID as the servers print it, and as the decimal number that clients return. */
-export const formatSessionIds = (session: bigint): string[] => [formatHexId(session), String(BigInt.asIntN(64, session))];
+export const formatSessionIds = (session: bigint): string[] => [
+  formatHexId(session),
+  String(BigInt.asIntN(64, session)),
+];
 
 /** Whether a session's name, host, ID, server or znode paths contain the filter text. */
 export function matchesSessionFilter(session: ClientSession, filterText: string): boolean {

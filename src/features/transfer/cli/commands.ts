@@ -30,7 +30,11 @@ import { createArchiveOption, createNoArchiveOption, parseArchiveOption } from '
 import { applyConfigFileOptions, createConfigFileOptions, createConfigImportOptions } from './config-options.ts';
 import { applyPointInTimeOptions } from './data-dir-sides.ts';
 import type { AddTransferCommand, TransferCommandSpec } from './command-spec.ts';
-import { createKeepCountersOption, createKeepUsedCountersOption, createNoKeepCountersOption } from './counter-options.ts';
+import {
+  createKeepCountersOption,
+  createKeepUsedCountersOption,
+  createNoKeepCountersOption,
+} from './counter-options.ts';
 import { addDeleteCommand } from './delete-command.ts';
 import {
   createExcludeOption,

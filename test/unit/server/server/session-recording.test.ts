@@ -319,7 +319,10 @@ describe('the saved recording', () => {
     const client = await harness.join();
     await client.request(OpCode.exists, read('/a'));
     await harness.clock.advance(100);
-    expect(await listKinds(kill(Buffer.concat(disk.chunks).subarray(0, -1)), client.sessionId)).toEqual(['connected', 'gap']);
+    expect(await listKinds(kill(Buffer.concat(disk.chunks).subarray(0, -1)), client.sessionId)).toEqual([
+      'connected',
+      'gap',
+    ]);
     expect(await kill(Buffer.alloc(64)).listSessions()).toEqual({ sessions: [], downServers: [1] });
   });
 

@@ -44,7 +44,9 @@ function formatDowntime({ disconnectedMs, outcome }: FailoverClient): string {
 
 function formatList(items: readonly string[], omitted = 0): string {
   const more = Math.max(0, items.length - MAX_NAMED_ITEMS) + omitted;
-  return [...items.slice(0, MAX_NAMED_ITEMS), ...(more > 0 ? [count('common.andMore', more)] : [])].join(t('common.list'));
+  return [...items.slice(0, MAX_NAMED_ITEMS), ...(more > 0 ? [count('common.andMore', more)] : [])].join(
+    t('common.list'),
+  );
 }
 
 function formatWatches({ droppedWatches, outcome }: FailoverClient): string {
@@ -91,7 +93,11 @@ function openTimeline(key: string | null): void {
   <ViewSection
     :title="title"
     :note="note"
-    :empty-text="failover.clients.length === 0 ? t(failover.isComplete ? 'sessions.failover.noClients' : 'sessions.failover.unknown') : undefined"
+    :empty-text="
+      failover.clients.length === 0
+        ? t(failover.isComplete ? 'sessions.failover.noClients' : 'sessions.failover.unknown')
+        : undefined
+    "
   >
     <DataTable
       table-id="failoverClients"

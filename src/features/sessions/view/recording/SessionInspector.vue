@@ -24,7 +24,13 @@ import { useOpenServerPath } from './use-open-server-path.ts';
 
 const TABS = ['timeline', 'watches', 'details'] as const;
 
-const { connectionId, session, client, recording, opensAtMs = null } = defineProps<{
+const {
+  connectionId,
+  session,
+  client,
+  recording,
+  opensAtMs = null,
+} = defineProps<{
   connectionId: string;
   session: bigint;
   /** The session's details, or null if no server lists the session. */
@@ -75,7 +81,13 @@ const tabs = computed(() => TABS.map((value) => ({ value, label: t(`sessions.rec
     </header>
     <Tabs v-model="tab" class="tabs" :label="name" :tabs="tabs">
       <KeepAlive>
-        <SessionTimeline v-if="tab === 'timeline'" :connection-id="connectionId" :session="session" :opens-at-ms="opensAtMs" @open="open" />
+        <SessionTimeline
+          v-if="tab === 'timeline'"
+          :connection-id="connectionId"
+          :session="session"
+          :opens-at-ms="opensAtMs"
+          @open="open"
+        />
       </KeepAlive>
       <template v-if="tab === 'watches'">
         <EmptyState v-if="end" compact :text="t('sessions.recording.watchesEnded')" />

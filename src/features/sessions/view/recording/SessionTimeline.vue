@@ -15,7 +15,11 @@ import { useSessionTimeline } from './store.ts';
 import { filterTimeline, isFailedEvent, TIMELINE_SCOPES, type TimelineScope } from './timeline-filter.ts';
 import { formatEventTime } from './timeline-text.ts';
 
-const { connectionId, session, opensAtMs = null } = defineProps<{
+const {
+  connectionId,
+  session,
+  opensAtMs = null,
+} = defineProps<{
   connectionId: string;
   session: bigint;
   /** The time of the first event to show, or null for the newest. */

@@ -17,7 +17,11 @@ import { describeRow, formatEventTime } from './timeline-text.ts';
 /** The rows around the one that a timeline opens at stay in view. */
 const CONTEXT_ROWS = 3;
 
-const { rows, opensAtMs } = defineProps<{ rows: readonly TimelineRow[]; emptyText: string; opensAtMs: number | null }>();
+const { rows, opensAtMs } = defineProps<{
+  rows: readonly TimelineRow[];
+  emptyText: string;
+  opensAtMs: number | null;
+}>();
 const isFollowing = defineModel<boolean>('isFollowing', { required: true });
 const emit = defineEmits<{ open: [path: string] }>();
 const { t } = useText();

@@ -16,7 +16,8 @@ export function describeFailoverCause({ lostServers, waitingServers, election }:
 export function summarizeFailover(failover: Failover): string {
   const { t, count } = useText();
   const { outcomes, withinMs, withDroppedWatches } = tallyFailover(failover);
-  if (outcomes.length === 0) return t(failover.isComplete ? 'sessions.failover.noClients' : 'sessions.failover.unknown');
+  if (outcomes.length === 0)
+    return t(failover.isComplete ? 'sessions.failover.noClients' : 'sessions.failover.unknown');
 
   const parts = outcomes.map(({ outcome, n }) =>
     outcome === 'reconnected' && withinMs !== null

@@ -46,7 +46,9 @@ export function useRecording(connectionId: string) {
 }
 
 export const useFailovers = (connectionId: string) =>
-  usePolledList(async (signal) => (isViewer() ? null : getBackend().call('sessions.failovers', { connectionId }, { signal })));
+  usePolledList(async (signal) =>
+    isViewer() ? null : getBackend().call('sessions.failovers', { connectionId }, { signal }),
+  );
 
 /** Returns the ended sessions that have used a path that contains the text. An empty text reads nothing. */
 export function useEndedSessionsByPath(connectionId: string, getText: () => string) {

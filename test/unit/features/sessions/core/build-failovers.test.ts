@@ -47,7 +47,10 @@ test('a write is listed only if it is known to be newer than the last reply', ()
 });
 
 test('the time without a connection is unknown if the time of the kill is', () => {
-  expect(reportMove({}, {}, { ...KILLED, timing: 'unknown' })).toMatchObject({ lostAtMs: 11_200, disconnectedMs: null });
+  expect(reportMove({}, {}, { ...KILLED, timing: 'unknown' })).toMatchObject({
+    lostAtMs: 11_200,
+    disconnectedMs: null,
+  });
 });
 
 test('an election joins the kill that has caused it, and a later kill is another failover', () => {
@@ -57,4 +60,12 @@ test('an election joins the kill that has caused it, and a later kill is another
     { lostServers: [{ server: 2 }], election: null, isComplete: false },
     { lostServers: [{ server: 1 }], election: { epoch: 2, leader: 2, leaderlessMs: 300 } },
   ]);
+});
+
+test('a short stall that harms no client is no failover, but a pause by the user is', () => {
+  const stall: ServerOutage = { ...KILLED, cause: 'paused', timing: 'approximate', untilMs: 12_000 };
+  const report = (outage: ServerOutage) =>
+    buildFailovers([history(1, [outage], [span({ isInterrupted: true })])], 1, 20_000);
+  expect(report(stall)).toEqual([]);
+  expect(report({ ...stall, timing: 'exact' })).toMatchObject([{ clients: [{ outcome: 'connected' }] }]);
 });

@@ -16,7 +16,8 @@ export const localEnsembleErrorsZhCn: BackendTranslations<typeof localEnsembleEr
     nameMismatch: '输入的名称与“{name}”不一致',
     seedFailed: '导入失败，初始数据 {file} 未能加载',
     seedSkippedFiles: '已加载初始数据，并跳过了被忽略的文件：{files}。',
-    seedHasSasl: '初始数据中的部分节点带有 sasl ACL，例如 {path}。如需免登录读写这些节点，请在每台服务器的 zoo.cfg 中添加 skipACL=yes，然后重启集群。',
+    seedHasSasl:
+      '初始数据中的部分节点带有 sasl ACL，例如 {path}。如需免登录读写这些节点，请在每台服务器的 zoo.cfg 中添加 skipACL=yes，然后重启集群。',
     invalidSampleTree: '无法读取示例数据：{cause}',
     noFreePorts: '在 {min} 到 {max} 之间找不到 {n} 个空闲端口',
     noFreePortRange: '在 {min} 到 {max} 之间找不到 {n} 个连续的空闲端口',
