@@ -82,6 +82,7 @@ function formatSecuredExport(): string {
     toLine('queue/item-0000011999', 0),
     toLine('unused', 1, 50_000_000),
     toLine('unused/ordinary', 0),
+    { end: true },
   ];
   return lines.map((line) => `${JSON.stringify(line)}\n`).join('');
 }

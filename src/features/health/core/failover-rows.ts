@@ -1,6 +1,6 @@
 /** Joins the elections that monitoring has seen with the failovers that a local ensemble has recorded. */
 
-import type { Failover } from '../../sessions/core/failover.ts';
+import type { Failover } from '#core/model/failover.ts';
 import type { ElectionRow } from './elections.ts';
 
 export interface ClusterEventRow {

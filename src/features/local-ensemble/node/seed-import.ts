@@ -28,6 +28,8 @@ const IMPORT_FLAGS = [
   ...['--skip-ignored', '--keep-used-counters'],
 ];
 const SASL_SCHEME = 'sasl';
+/** An export has the entries of an ACL as texts such as `sasl:kafka:cdrwa`. */
+const SASL_ENTRY = `"${SASL_SCHEME}:`;
 /** Matches a text that starts with `//` or a block comment. */
 const LEADING_COMMENT = /^\s*\/[/*]/;
 
@@ -72,8 +74,8 @@ function watchForSasl(input: ExportInput): { readonly input: ExportInput; readon
     let tail = '';
     for await (const chunk of input.chunks(from)) {
       const text = isFound ? '' : decodeUtf8(chunk);
-      isFound ||= text.includes(SASL_SCHEME) || (tail + text.slice(0, SASL_SCHEME.length)).includes(SASL_SCHEME);
-      tail = text.slice(-SASL_SCHEME.length);
+      isFound ||= text.includes(SASL_ENTRY) || (tail + text.slice(0, SASL_ENTRY.length)).includes(SASL_ENTRY);
+      tail = text.slice(-SASL_ENTRY.length);
       yield chunk;
     }
   }

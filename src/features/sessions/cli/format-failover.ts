@@ -4,7 +4,7 @@ import { formatCount, formatQuantity, MS_PER_SECOND } from '#core/base/units.ts'
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { describeWatch } from '../core/event-text.ts';
-import { tallyFailover, type ClientOutcome, type Failover, type FailoverClient } from '../core/failover.ts';
+import { tallyFailover, type ClientOutcome, type Failover, type FailoverClient } from '#core/model/failover.ts';
 
 const OUTCOME_TEXTS: Record<ClientOutcome, string> = {
   reconnected: 'reconnected',

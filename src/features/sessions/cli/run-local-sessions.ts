@@ -17,7 +17,7 @@ import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import { flushOutput } from '#app/shared/cli/output-gate.ts';
 import { describeMissingZnode } from '#app/shared/cli/report-error.ts';
 import { formatSessionEvent } from '../core/event-text.ts';
-import type { Failover } from '../core/failover.ts';
+import type { Failover } from '#core/model/failover.ts';
 import { sessionErrors } from '../core/messages.ts';
 import { findRecordedEnsemble, findUnavailableEnsemble, type RecordedEnsemble } from '../service/recorded-ensemble.ts';
 import type { LocalSessionsTask, SessionOrOwner, SessionsCommand } from './command.ts';

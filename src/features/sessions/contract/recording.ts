@@ -8,7 +8,7 @@ import * as v from 'valibot';
 import { defineCommand } from '#app/shared/contract/define.ts';
 import { ConnectionRefSchema, CountSchema, Int64Schema, NodePathSchema } from '#app/shared/contract/shapes.ts';
 import { WATCH_KINDS, type RecordedSession, type SessionEvent } from '#core/model/session-timeline.ts';
-import type { Failover } from '../core/failover.ts';
+import type { Failover } from '#core/model/failover.ts';
 
 /** `who` is a name that was seen or inferred while the session was alive. It is set only after the session's end. */
 export type NamedRecordedSession = RecordedSession & { readonly who: string | null };

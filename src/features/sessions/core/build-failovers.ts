@@ -12,7 +12,7 @@ import {
   type ServerSpan,
   type SessionHistory,
 } from './ensemble-history.ts';
-import { END_OUTCOMES, type Failover, type FailoverClient } from './failover.ts';
+import { END_OUTCOMES, type Failover, type FailoverClient } from '#core/model/failover.ts';
 
 /** A client opens its new session within this time after the expiry, or after the servers have returned. */
 const MAX_SUCCESSOR_DELAY_MS = 30_000;
@@ -31,7 +31,8 @@ function findInterruption(history: SessionHistory, group: readonly DatedOutage[]
   const findOutage = (span: ServerSpan) => group.find((outage) => isInterruptedBy(span, outage));
   for (const lost of history.spans) {
     const outage = findOutage(lost);
-    if (outage === undefined) continue;
+    // A killed server may not have saved that the session had just ended.
+    if (outage === undefined || (history.end?.atMs ?? Infinity) < outage.fromMs) continue;
     const next = history.spans.find((span) => span.sinceMs > lost.sinceMs && findOutage(span) === undefined);
     return { history, outage, lost, next };
   }

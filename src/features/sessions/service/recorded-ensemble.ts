@@ -19,7 +19,7 @@ import type { RecordedSession, SessionEnd, SessionEvent, SessionWatch } from '#c
 import { formatHexId } from '#core/model/zxid.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import { buildFailovers, listSessionsToDetail } from '../core/build-failovers.ts';
-import type { Failover } from '../core/failover.ts';
+import type { Failover } from '#core/model/failover.ts';
 import { mergeSessions, type ServerSessionList } from '../core/merge-sessions.ts';
 import { mergeTimelines, START_OF_TIMELINE, type TimelineCursor } from '../core/merge-timelines.ts';
 import { sessionErrors } from '../core/messages.ts';

@@ -9,7 +9,7 @@ import type { TableColumn } from '#app/shared/view/components/patterns/table-row
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import type { Failover, FailoverClient } from '../../core/failover.ts';
+import type { Failover, FailoverClient } from '#core/model/failover.ts';
 import { useSessionsStore } from '../store.ts';
 import { describeFailoverCause } from './failover-text.ts';
 import { useRecording } from './store.ts';

@@ -2,7 +2,7 @@
 
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { tallyFailover, type Failover } from '../../core/failover.ts';
+import { tallyFailover, type Failover } from '#core/model/failover.ts';
 
 export function describeFailoverCause({ lostServers, waitingServers, election }: Failover): string {
   const { t } = useText();

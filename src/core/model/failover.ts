@@ -1,7 +1,7 @@
 /** Defines the report of what a failover did to each client (docs/reference/session-timeline.md). */
 
-import type { AppliedWrite, OutageCause } from '#core/model/connection-history.ts';
-import type { SessionEndReason, SessionWatch } from '#core/model/session-timeline.ts';
+import type { AppliedWrite, OutageCause } from './connection-history.ts';
+import type { SessionEndReason, SessionWatch } from './session-timeline.ts';
 
 /**
  * - `reconnected`: the session survived on a new connection.
