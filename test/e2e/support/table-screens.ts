@@ -276,6 +276,9 @@ export const SEQUENTIAL_SCREENS: Record<string, Screen> = {
       showTable('elections'),
     ],
   },
+  failoverClients: {
+    steps: [runCommand(text.view.cluster.show), clickRole('button', /^Server \d stopped/), showTable('failoverClients')],
+  },
   healthEvents: {
     steps: [
       runCommand(text.health.view.health.show),
