@@ -11,7 +11,16 @@ import { openWindow } from './support/window.ts';
 async function showSession(end: RecordedSession['end'], downServers: number[]): Promise<void> {
   const { connectionId, show } = await openWindow();
   const session = 0x1000a1f3c5e0003n;
-  const recorded = { session, isZooscope: false, createdAtMs: 0, connection: null, requests: 0, failures: 0, who: null, end };
+  const recorded = {
+    session,
+    isZooscope: false,
+    createdAtMs: 0,
+    connection: null,
+    requests: 0,
+    failures: 0,
+    who: null,
+    end,
+  };
   const recording = { sessions: [recorded], downServers, chroot: '' };
   await show(() => h(SessionInspector, { connectionId, session, client: null, recording }));
 }

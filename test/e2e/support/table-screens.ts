@@ -277,7 +277,11 @@ export const SEQUENTIAL_SCREENS: Record<string, Screen> = {
     ],
   },
   failoverClients: {
-    steps: [runCommand(text.view.cluster.show), clickRole('button', /^Server \d stopped/), showTable('failoverClients')],
+    steps: [
+      runCommand(text.view.cluster.show),
+      clickRole('button', /^Server \d stopped/),
+      showTable('failoverClients'),
+    ],
   },
   healthEvents: {
     steps: [

@@ -65,7 +65,7 @@ test('an invalid seed starts nothing, and a seed that failed is imported by the 
 
 /** An export of a secured Kafka with a queue, as if it had been edited. Only `sasl:kafka` may change its znodes. */
 function formatSecuredExport(): string {
-  const header = { format: 'zooscope-export', version: 3, source: 'zk:2181', server: 'zk:2181', root: '/kafka' };
+  const header = { format: 'zooscope-export', version: 1, source: 'zk:2181', server: 'zk:2181', root: '/kafka' };
   const options = { ephemerals: false, acl: true, kinds: 'protocol' };
   const toLine = (path: string, children: number, created = children, version = 0) => ({
     path,
@@ -88,12 +88,13 @@ function formatSecuredExport(): string {
 }
 
 test('--seed loads sasl ACLs and the counters that are in use, and takes --allow-edited', async () => {
-  const { run } = createProject({ 'kafka.jsonl': formatSecuredExport() });
+  const { folder, run } = createProject({ 'kafka.jsonl': formatSecuredExport() });
   const args = ['--dir', 'zk', '--seed', 'kafka.jsonl', '--exec', formatCommand('get', '/kafka')];
   expect(await run(args)).toMatchObject({ code: 2, out: '' });
 
   const seeded = await run(['--allow-edited', ...args]);
   expect(seeded.err).toMatch(/sasl ACLs, such as \/kafka\. .*-Dzookeeper\.skipACL=yes[^]*NoAuth/);
+  expect(readFileSync(join(folder, 'zk', 'server-1', 'zoo.cfg'), 'utf8')).not.toContain('superDigest');
 
   const commands = [
     formatCommand('sh', 'create -s /kafka/queue/item-'),

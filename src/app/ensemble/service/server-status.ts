@@ -60,7 +60,8 @@ export async function queryServerStatus(server: ServerAddress, deps: StatusQuery
   const startedMs = clock.monotonicMs();
   try {
     const srvr = sendUnlessRefused(deps, server, 'srvr', signal);
-    let earlyMntr = deps.figures && deps.overlapsCommands === true ? sendUnlessRefused(deps, server, 'mntr', signal) : null;
+    let earlyMntr =
+      deps.figures && deps.overlapsCommands === true ? sendUnlessRefused(deps, server, 'mntr', signal) : null;
     earlyMntr?.catch(() => undefined);
     let text = await srvr;
     let roundTripMs = clock.monotonicMs() - startedMs;

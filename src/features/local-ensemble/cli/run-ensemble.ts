@@ -15,7 +15,8 @@ import { startProcessGuard, type GuardProcessCommandLine, type ServerProcessGuar
 import { formatLocalConnectString } from '../node/layout.ts';
 import { findRunningServer } from '#platform/server/process-record.ts';
 import { checkEnsemblePortsFree } from '../node/ports.ts';
-import { enableSaslAcls, type Seed } from '../node/seed-import.ts';
+import type { SeedAccess } from '../node/seed-access.ts';
+import type { Seed } from '../node/seed-import.ts';
 import { checkServerProperties, listPropertyWarnings } from '../node/server-properties.ts';
 import { waitForAbort } from '#core/tasks/cancel.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
@@ -33,7 +34,7 @@ import {
   formatDirectoryError,
   getDefaultEnsembleName,
 } from './launcher-report.ts';
-import { importSeeds, markEnsembleAsUsed, planSeeds } from './seed.ts';
+import { importSeeds, markEnsembleAsUsed, planSeeds, prepareSeedAccess } from './seed.ts';
 import { startServerProcesses, type LaunchedServerExit, type ServerProcessGroup } from './servers.ts';
 import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
@@ -137,11 +138,10 @@ async function launchInDirectory(
     await checkEnsemblePortsFree(opened.layouts);
     const seeds = await planSeeds(command, directory, opened.fresh, stderr);
     await opened.write();
-    if (seeds.some(({ saslPath }) => saslPath !== null))
-      await enableSaslAcls(opened.layouts.map(({ configFile }) => configFile));
+    const access = await prepareSeedAccess(seeds, opened.layouts, command);
     const running = { directory, servers: opened.layouts };
     const withdraw = await publishRunningEnsemble(options.dataDirectory, running);
-    return await new EnsembleLaunch(directory, opened, engine, guard, options).run(seeds).finally(withdraw);
+    return await new EnsembleLaunch(directory, opened, engine, guard, options).run(seeds, access).finally(withdraw);
   } finally {
     await guard.release();
   }
@@ -199,13 +199,13 @@ class EnsembleLaunch {
     });
   }
 
-  async run(seeds: readonly Seed[]): Promise<number> {
+  async run(seeds: readonly Seed[], access: SeedAccess): Promise<number> {
     const { signal } = this.#options;
     const stop = (): void => this.#startAbort.abort();
     signal.addEventListener('abort', stop, { once: true });
     if (signal.aborted) stop();
     try {
-      await this.#start(seeds);
+      await this.#start(seeds, access);
       const {
         command: { mode },
         env,
@@ -226,7 +226,7 @@ class EnsembleLaunch {
     }
   }
 
-  async #start(seeds: readonly Seed[]): Promise<void> {
+  async #start(seeds: readonly Seed[], access: SeedAccess): Promise<void> {
     const { command, startWithinMs = START_TIMEOUT_MS } = this.#options;
     const { layouts } = this.#ensemble;
     const { signal } = this.#startAbort;
@@ -235,7 +235,8 @@ class EnsembleLaunch {
       Promise.all([this.#servers.waitUntilListening(), waitUntilEnsembleAcceptsWrites(layouts, startWithinMs, signal)]),
     );
     if (command.sample) await raceWithAbort(signal, this.#seedSampleTree());
-    await importSeeds(seeds, formatLocalConnectString(layouts), { ...this.#options, signal });
+    await importSeeds(seeds, formatLocalConnectString(layouts), { ...this.#options, access, signal });
+    await access.close();
     signal.throwIfAborted();
     await markEnsembleAsUsed(this.#directory);
     signal.throwIfAborted();

@@ -6,6 +6,8 @@ import { join } from 'node:path';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
+import type { LocalServerLayout } from '../node/layout.ts';
+import { NO_SEED_ACCESS, openSeedAccess, type SeedAccess } from '../node/seed-access.ts';
 import { importSeed, readSeed, type Seed } from '../node/seed-import.ts';
 import { findJuteMaxBuffer } from '../node/server-properties.ts';
 import type { EnsembleCommand } from './command.ts';
@@ -19,6 +21,7 @@ export interface SeedOptions {
   /** The path of the built `zooscope` script. */
   readonly cliEntry: string;
   readonly command: EnsembleCommand;
+  readonly access: SeedAccess;
   /** The original environment, with its passwords. */
   readonly env: EnvironmentVariables;
   readonly stderr: (line: string) => void;
@@ -56,13 +59,26 @@ export async function planSeeds(
   return seeds;
 }
 
+/** The user's own settings of the digest scheme stay in force, so the import then gets no superuser. */
+export async function prepareSeedAccess(
+  seeds: readonly Seed[],
+  layouts: readonly LocalServerLayout[],
+  { properties }: EnsembleCommand,
+): Promise<SeedAccess> {
+  if (seeds.every(({ saslPath }) => saslPath === null)) return NO_SEED_ACCESS;
+  const configuresDigest = properties.some(([name]) => name.includes('DigestAuthenticationProvider'));
+  const configFiles = layouts.map(({ configFile }) => configFile);
+  return openSeedAccess(configFiles, !configuresDigest);
+}
+
 /** From now on the ensemble may hold the user's own data, which no seed may overwrite. */
 export const markEnsembleAsUsed = (directory: string): Promise<void> =>
   rm(join(directory, PENDING_MARKER), { force: true });
 
 /** Returns the options and the environment variables with which an import logs in. */
-async function prepareLogin({ command: { properties }, env }: SeedOptions) {
+async function prepareLogin({ command: { properties }, env, access }: SeedOptions) {
   const variables = pickLoginVariables(env);
+  if (access.auth !== null) variables['ZOOSCOPE_AUTH'] = `${variables['ZOOSCOPE_AUTH'] ?? ''}\n${access.auth}`.trim();
   const sasl = await findRequiredSaslLogin(properties);
   if (sasl === null) return { flags: [], variables };
   return { flags: ['--sasl', sasl.user], variables: { ...variables, ZOOSCOPE_SASL_PASSWORD: sasl.password } };

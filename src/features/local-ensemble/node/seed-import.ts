@@ -3,7 +3,6 @@
  * formats and messages of that command.
  */
 
-import { appendFile } from 'node:fs/promises';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import type { ConfigFormat } from '#core/model/config-formats.ts';
@@ -12,12 +11,10 @@ import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { inferConfigFormat, validateExportFile } from '#core/transfer/format/open.ts';
 import type { ExportInput } from '#core/transfer/ports.ts';
 import type { ValidatedExportFile } from '#core/transfer/source.ts';
-import { readPropertiesFile } from '#platform/files/text-files.ts';
 import { getRunAsNodeEnv } from '#platform/processes/run-as-node.ts';
 import { runUserCommand } from '#platform/processes/user-command.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
-import { SASL_PROVIDER_CLASS } from '#server/config/provider-classes.ts';
 import type { SeedRequest } from '../contract.ts';
 import { localEnsembleErrors } from '../core/messages.ts';
 
@@ -118,14 +115,6 @@ export async function readSeed({ file, allowsEdited, document }: SeedRequest): P
   // Every other format is in memory by now.
   const isPlain = validated.metadata.format === 'zooscope' && !isFound();
   return { file, path, flags, ...(isPlain ? { saslPath: null, ignored: [] } : await inspectRecords(validated, path)) };
-}
-
-/** A server rejects a `sasl` ACL unless it has this provider. Call it before the servers start. */
-export async function enableSaslAcls(configFiles: readonly string[]): Promise<void> {
-  for (const file of configFiles) {
-    if ((await readPropertiesFile(file)).includes(SASL_PROVIDER_CLASS)) continue;
-    await appendFile(file, `# The seed has sasl ACLs.\nauthProvider.sasl=${SASL_PROVIDER_CLASS}\n`);
-  }
 }
 
 /**

@@ -3,7 +3,16 @@ import type { ServerSessionState } from '#core/model/session-socket.ts';
 import { mergeSessions } from '#features/sessions/core/merge-sessions.ts';
 
 const state = (fields: Partial<ServerSessionState>): ServerSessionState => ({
-  ...{ session: 7n, isZooscope: false, createdAtMs: 5, connection: null, requests: 2, failures: 1, end: null, canExpire: false },
+  ...{
+    session: 7n,
+    isZooscope: false,
+    createdAtMs: 5,
+    connection: null,
+    requests: 2,
+    failures: 1,
+    end: null,
+    canExpire: false,
+  },
   ...fields,
 });
 const connection = (sinceMs: number) => ({ address: '127.0.0.1:5555', sinceMs, timeoutMs: 5_000, isOpen: true });
