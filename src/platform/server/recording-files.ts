@@ -3,6 +3,7 @@
 import { closeSync, openSync, renameSync, rmSync, writeFileSync, writevSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { UsageError } from '../../core/model/errors.ts';
 import type { RecordingFile, SavedRecording } from '../../core/model/session-socket.ts';
 
 const OWNER_ONLY = 0o600;
@@ -38,7 +39,7 @@ export async function readSavedRecording(dataDir: string): Promise<SavedRecordin
 
 function writeChunks(descriptor: number, chunks: readonly Uint8Array[]): void {
   const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
-  if (writevSync(descriptor, chunks) < length) throw new Error('the disk is full');
+  if (writevSync(descriptor, chunks) < length) throw new UsageError('FileFailed', 'the disk is full');
 }
 
 /** The writes are synchronous, so that they survive a kill, and are never synced, so that they wait for no disk. */
