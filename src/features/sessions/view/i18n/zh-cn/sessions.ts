@@ -242,7 +242,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     noClients: '没有客户端受到影响',
     unknown: '未知',
     reconnectedWithin: '{n} 个在 {time} 内重连',
-    droppedWatches: '{n} 个未重新设置全部 Watch',
+    droppedWatches: '{n} 个未重新设置全部监听',
     tally: {
       reconnected: '{n} 个已重连',
       connected: '{n} 个保持连接',
@@ -259,7 +259,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
       ended: '已结束',
       waiting: '尚未重连',
     },
-    columns: { downtime: '断连时长', watches: '未重新设置的 Watch' },
+    columns: { downtime: '断连时长', watches: '未重新设置的监听' },
     lostEphemerals: '丢失的临时节点：{list}',
     lostReplies: '已生效但未收到响应：{list}',
     successor: '后继会话 {session}',
