@@ -33,7 +33,10 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the dialog for a new local ens
     await dialog.getByRole('radiogroup', { name: 'Voting members' }).getByRole('radio', { name: '1' }).click();
     await dialog.getByLabel('Seed', { exact: true }).fill(seed);
     await start.click();
-    await dialog.getByText(/the file has 2 documents/i).first().waitFor();
+    await dialog
+      .getByText(/the file has 2 documents/i)
+      .first()
+      .waitFor();
     await captureScreenshotVariants(app, page, 'seed-dialog');
 
     await dialog.getByLabel('Document', { exact: true }).fill('2');
