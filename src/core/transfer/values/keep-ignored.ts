@@ -17,7 +17,7 @@ import { addReportWarnings } from '../write/node-reports.ts';
 import type { NodeWriteStrategy, WriteStrategyResult } from '../write/strategy.ts';
 import { chooseSyntaxName, copyStoredSettings } from './copy-settings.ts';
 import { FieldFinder } from './find-fields.ts';
-import { listSettings } from './list-settings.ts';
+import { listSettings } from '../../values/fields/list-settings.ts';
 import { changesData, mapPairs, type ValueChange } from './map-pairs.ts';
 import { findMarkedSettings, findMarksInValues } from './marked-changes.ts';
 import { toMaskedZnode } from './masked-znode.ts';
