@@ -41,7 +41,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the dialog for a new local ens
 
     await dialog.getByLabel('Document', { exact: true }).fill('2');
     await start.click();
-    await dialog.waitFor({ state: 'detached' });
+    await page.getByRole('treeitem', { name: /^mode/ }).waitFor();
     const created = (await api.call('localEnsemble.list', {})).find(({ name }) => name === 'seeded');
     await using client = await startKazoo(created?.connectString ?? '');
     expect((await client.get('/mode')).data.toString()).toBe('dev');
