@@ -2,7 +2,13 @@
 
 import * as v from 'valibot';
 import { defineCommand } from '../../app/shared/contract/define.ts';
-import { CountSchema, FailureSchema, Int64Schema, KeyedMessageSchema } from '../../app/shared/contract/shapes.ts';
+import {
+  CountSchema,
+  FailureSchema,
+  Int64Schema,
+  KeyedMessageSchema,
+  NodePathSchema,
+} from '../../app/shared/contract/shapes.ts';
 
 /** The sources in the recommended order. With `external`, the app only reads an archive that another process writes. */
 export const BACKUP_SETUP_KINDS = ['local', 'ssh', 'kubectl', 'admin', 'export', 'external'] as const;
@@ -23,6 +29,8 @@ export const BackupSetup = v.object({
   container: TextSchema,
   /** The time between two AdminServer snapshots or exports. */
   intervalMinutes: PositiveSchema,
+  /** The path to which exports are limited. */
+  subtree: v.optional(NodePathSchema),
   archive: TextSchema,
   keepDays: PositiveSchema,
   /** The age public key to encrypt to. */
@@ -66,6 +74,8 @@ export type SnapshotSummary = v.InferOutput<typeof SnapshotSummary>;
 /** What an archive's manifest and status files say. Lists are sorted from oldest to newest. */
 export const ArchiveOverview = v.object({
   source: v.string(),
+  /** Set if the exports have only this subtree. */
+  subtree: v.optional(v.string()),
   /** `logs` can be restored to any point in time. The others can be restored only to each snapshot or export. */
   contents: v.picklist(['logs', 'snapshots', 'exports']),
   isEncrypted: v.boolean(),
@@ -162,10 +172,10 @@ export const backupCommands = {
     ProfileRef,
     v.object({ saved: v.nullable(BackupSetup), suggested: BackupSetup }),
   ),
-  /** Saves the set-up, or removes it if it is null. The archive is never deleted. */
+  /** Saves the set-up, or removes it if it is null. The archive is never deleted. `isNew` refuses to replace one. */
   'backup.setSetup': defineCommand(
     'admin',
-    v.object({ ...ProfileRef.entries, setup: v.nullable(BackupSetup) }),
+    v.object({ ...ProfileRef.entries, setup: v.nullable(BackupSetup), isNew: v.optional(v.boolean()) }),
     /** A warning that the source could not be compared with the ensemble. */
     v.nullable(KeyedMessageSchema),
   ),

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
+import { OPEN_ACL } from '#core/model/acl.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { at, create, FOREIGN, MIRROR, read, readValues, run, set } from '../transfer/script-support.ts';
 import { useScriptServer, world } from '../transfer/script-support.ts';
@@ -30,12 +31,36 @@ describeWithPrerequisites(['java', 'zookeeper'], 'an archive of exports', () => 
 
   test('with hidden password hashes is incomplete, and is restored only on request', async () => {
     await create({ url: 'db-7' }, `${FOREIGN},world:anyone:r`);
-    expect([(await backUp()).code, await verify()]).toEqual([3, 3]);
+    expect([(await backUp()).code, (await backUp()).code, await verify()]).toEqual([3, 3, 3]);
 
     const { code, err } = await restore();
     expect([code, existsSync(dataDir())]).toEqual([2, false]);
     expect(err).toMatch(/password hashes[^]*--accept-incomplete/);
     expect((await restore('--accept-incomplete')).code).toBe(0);
+  });
+
+  test('of a subtree gains no export while that is quiet, and is never restored as an ensemble', async () => {
+    await create({ config: '', 'config/url': 'old', other: 'a' });
+    const backUpSubtree = async (name: string) =>
+      (await run(['backup', 'run', world.address, '--subtree', `${world.root}/${name}`, '--to', archive()])).code;
+    const readManifest = () => JSON.parse(readFileSync(join(archive(), 'manifest.json'), 'utf8')) as { exports: [] };
+
+    expect(await backUpSubtree('config')).toBe(0);
+    await set('other', 'b');
+    expect([await backUpSubtree('config'), await verify()]).toEqual([0, 0]);
+    expect(readManifest()).toMatchObject({ version: 3, exports: [{ znodes: 2 }] });
+
+    await world.superuser.setAcl(`${world.root}/config/url`, OPEN_ACL, -1);
+    expect([await backUpSubtree('config'), readManifest().exports.length]).toEqual([0, 2]);
+    expect([await backUpSubtree('other'), (await backUp()).code, readManifest().exports.length]).toEqual([2, 2, 2]);
+
+    const { code, err } = await restore('--accept-incomplete');
+    expect([code, existsSync(dataDir()), err.includes('--accept-incomplete')]).toEqual([2, false, false]);
+
+    await set('config/url', 'new');
+    const command = /zooscope (copy .*) --dry-run/.exec(err)?.[1]?.replace('HOST:PORT', world.address) ?? '';
+    expect((await run(command.split(' '))).code).toBe(0);
+    expect(await readValues()).toMatchObject({ 'config/url': 'old', other: 'b' });
   });
 
   test('of a chroot refuses a restore, and names the copy that restores the subtree', async () => {

@@ -35,6 +35,10 @@ export class MemoryArchive implements ArchiveStore {
     return computeRecoveryOverview(this.manifest);
   }
 
+  hasCurrentKeys(): boolean {
+    return true;
+  }
+
   async createFile(): Promise<PendingFile> {
     const chunks: Uint8Array[] = [];
     this.beforeWrite();

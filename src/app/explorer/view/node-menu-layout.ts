@@ -31,7 +31,7 @@ export const EDIT_COMMANDS: readonly string[] = ['renameNode', 'deleteNode'];
 const SUBMENUS: readonly { readonly name: NodeSubmenuName; readonly ids: readonly string[] }[] = [
   { name: 'copy', ids: ['copyPath', 'copyName'] },
   { name: 'transfer', ids: ['importNode', 'duplicateNodes', 'copyNode', 'moveNode', 'compareNode'] },
-  { name: 'history', ids: ['snapshotNode', 'restoreSnapshot', 'showSnapshots', 'subtreeHistory'] },
+  { name: 'history', ids: ['snapshotNode', 'restoreSnapshot', 'showSnapshots', 'keepHistory', 'subtreeHistory'] },
   { name: 'access', ids: ['reportAccess', 'setAclBelow', 'editQuota'] },
   { name: 'view', ids: ['refreshBranch', 'readNewest', 'asConfiguration', 'spaceBelow'] },
 ];

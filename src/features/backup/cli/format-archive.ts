@@ -2,7 +2,7 @@
 
 import { formatByteSize, formatCount, formatQuantity } from '#core/base/units.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
-import { toSingleLine } from '#core/model/display-escape.ts';
+import { escapeForDisplay, toSingleLine } from '#core/model/display-escape.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { formatLocalIsoTime as formatTime } from '#platform/runtime/local-time.ts';
 import { isDamaged, lacksLogs, listArchivedFiles, type Manifest, type RecoveryPoint } from '../core/manifest.ts';
@@ -68,6 +68,7 @@ function formatSummary({ manifest, status, verification }: ArchiveState, nowMs: 
     ['Size', `${size} in ${formatQuantity(files.length, 'file')}, ${encryption}`],
     ['Last run', describeRun(status, nowMs)],
     ['Last success', lastSuccessMs === null ? undefined : formatTime(lastSuccessMs)],
+    ['Subtree', manifest.source.subtree && escapeForDisplay(manifest.source.subtree)],
     ['Freshness', sourceState && FRESHNESS_TEXTS[sourceState]],
     ['Error', status?.error?.message],
     ...files.filter(isDamaged).map(({ path }): [string, string] => ['Damaged', path]),

@@ -24,6 +24,8 @@ export interface RemoteSourceSettings {
   readonly container: string | null;
   /** The time between two snapshots from the AdminServer, or two exports. */
   readonly intervalMs: number;
+  /** The path to which exports are limited. */
+  readonly subtree?: string | undefined;
   /** How long an export waits for an unreachable ensemble. */
   readonly timeoutMs?: number;
   /** The servers' jute.maxbuffer. */

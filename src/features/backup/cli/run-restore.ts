@@ -32,15 +32,17 @@ function formatResult(result: RestoreResult): string {
 }
 
 /** Names the copy that restores what the archive has, and leaves all other znodes alone. */
-function addAlternatives({ code, message, root, zxid }: IncompleteArchiveError, task: RestoreTask): UsageError {
+function addAlternatives(error: IncompleteArchiveError, task: RestoreTask): UsageError {
+  const { code, message, root, zxid, canBeAccepted } = error;
   const path = quoteZnodePath(root);
   const identity = task.identity === undefined ? '' : ` --identity ${quoteFileArgument(task.identity)}`;
   const sides = `${quoteFileArgument(task.archive)} ${path} HOST:PORT ${path}`;
   const command = `zooscope copy ${sides} --at ${formatHexId(zxid)}${identity} --policy overwrite --dry-run`;
   const hazard = describeHazardWithAdvice({ kind: 'incompleteBackup', count: 1, paths: [root] });
+  const advice = canBeAccepted ? ` ${hazard.text}` : '';
   return new UsageError(
     code,
-    `${message}. ${hazard.text} To restore only these znodes in a running ensemble, preview this command, and then run it without --dry-run: ${command}`,
+    `${message}.${advice} To restore only these znodes in a running ensemble, preview this command, and then run it without --dry-run: ${command}`,
   );
 }
 

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { parseConnectionCliOptions } from '#app/connections/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
-import { SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
+import { parsePathArgument, SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
 import {
   createEnsembleConnectionOptions,
   parseEnsembleConnectionArguments,
@@ -20,6 +20,7 @@ export interface RawSourceOptions extends RawEnsembleConnectionOptions {
   readonly sudo?: string;
   readonly container?: string;
   readonly interval?: number;
+  readonly subtree?: string;
 }
 
 export interface SourceArguments {
@@ -30,6 +31,7 @@ export interface SourceArguments {
   readonly sudoUser: string | null;
   readonly container: string | null;
   readonly intervalMs: number;
+  readonly subtree: string | undefined;
 }
 
 type SourceKind = BackupSourceAddress['kind'];
@@ -49,6 +51,7 @@ const OPTION_SOURCES: readonly (readonly [names: string, kinds: readonly SourceK
   ['container', ['kubectl']],
   ['interval auth tls ca cert key proxy', ['admin', 'export']],
   ['timeout sasl kerberos keytab principal serverPrincipal krb5Conf appConfig appConfigKey clientConfig', ['export']],
+  ['subtree', ['export']],
   ['ssh', ['ssh', 'admin', 'export']],
   ['kubernetes kubeContext kubeNamespace kubeconfig', ['kubectl', 'admin', 'export']],
   ['connection', ['ssh', 'kubectl', 'admin', 'export']],
@@ -70,6 +73,7 @@ export function addSourceOptions(command: Command): void {
       '--interval <duration>',
       'with --follow, the time between AdminServer snapshots or exports (default: 1h)',
     ).argParser(parsePeriodArgument),
+    new Option('--subtree <path>', 'export only this subtree (default: /)').argParser(parsePathArgument),
     ...createEnsembleConnectionOptions().filter(({ long }) => long !== '--at' && long !== '--json'),
   ];
   for (const option of options) command.addOption(option);
@@ -100,6 +104,7 @@ export function parseSourceArguments(
     sudoUser: options.sudo ?? null,
     container: options.container ?? null,
     intervalMs: options.interval ?? DEFAULT_INTERVAL_MS,
+    subtree: options.subtree,
   };
 }
 

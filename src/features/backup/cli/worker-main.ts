@@ -72,6 +72,7 @@ function openSource(request: BackupSourceRequest): BackupSource {
         sudoUser: setup.sudoUser || null,
         container: setup.container || null,
         intervalMs: setup.intervalMinutes * MS_PER_MINUTE,
+        subtree: setup.subtree,
         juteMaxBuffer: request.juteMaxBuffer,
         dataDirectory: request.dataDirectory,
         logger: deps.logger,

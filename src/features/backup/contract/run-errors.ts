@@ -26,6 +26,7 @@ export const backupRunErrors = defineMessages('backupRun', {
   sourceBehind:
     '{source} ends before zxid {zxid}, which the archive already has. Wait until the server has caught up. If it was wiped or restored, back up to a new folder',
   otherSourceKind: '{archive} was made from a source of another kind ({kind}). Back up to a new folder',
+  otherSubtree: '{archive} holds exports of {path}. Back up another subtree to a new folder',
   archiveEncrypted: '{archive} is encrypted. Specify its public key with --encrypt-to',
   keysChanged:
     'older files in {archive} were encrypted to other keys. Keep the older identity (private key): a restore can need it together with the new one. To use only the new keys, back up to a new folder',

@@ -6,6 +6,7 @@ export const backupSetupErrors = defineMessages('backupSetup', {
   title: 'backup settings',
   unsupported: 'this installation of Zooscope cannot run backups',
   notSetUp: 'the connection has no backup source. Select one in the backup settings',
+  alreadySetUp: 'the connection already has a backup to {archive}. Change it in the backup settings',
   notAbsolute: '{path} is not an absolute path. Enter the full path',
   archiveInUse: '{archive} is already the archive of the connection {name}. Select another folder',
   otherEnsemble:

@@ -100,6 +100,7 @@ export function describeArchive(
   const committedMs = Math.max(committed?.timeMs ?? 0, windows.at(-1)?.first.timeMs ?? 0);
   return {
     source: source.label,
+    ...(source.subtree !== undefined && { subtree: source.subtree }),
     contents: isFileSourceKind(source.kind) ? 'logs' : source.kind === 'export' ? 'exports' : 'snapshots',
     isEncrypted: manifest.recipients.length > 0,
     bytes: sumBytes(listArchivedFiles(manifest)),

@@ -9,9 +9,10 @@ import { compareArchiveWithEnsemble, hasSameChroot, readArchiveFingerprint } fro
 import type { CopyDeps } from './copy/context.ts';
 import { addSnapshot } from './copy/copy-snapshots.ts';
 import { scanSnapshot } from './copy/snapshot-scanner.ts';
+import { isDamaged, type ArchivedExport } from './manifest.ts';
 import { contradictsArchive } from './same-history.ts';
-import type { CaptureTarget } from './source.ts';
-import { withPendingFile } from './store.ts';
+import type { CaptureTarget, ExportSummary } from './source.ts';
+import { withPendingFile, type ArchiveStore } from './store.ts';
 
 async function checkSameOrigin(source: string, client: ZooKeeper, { store, signal, emit }: CopyDeps): Promise<void> {
   const { manifest } = store;
@@ -21,6 +22,17 @@ async function checkSameOrigin(source: string, client: ZooKeeper, { store, signa
     throw new UsageError('OtherEnsemble', backupRunErrors.otherExports({ source }));
   if (identity !== 'same' && source !== previous)
     emit({ event: 'warning', message: backupRunErrors.exportsUncompared({ source, previous }) });
+}
+
+/** Whether a stored export has everything that a new one has, and can be read in the same way. */
+async function canReplaceNewExport(store: ArchiveStore, stored: ArchivedExport, next: ExportSummary): Promise<boolean> {
+  const isEqual = next.statDigest !== undefined && next.statDigest === stored.statDigest;
+  if (!isEqual || next.unreadable !== stored.unreadable) return false;
+  if (next.consistentZxid !== undefined && stored.consistentZxid === undefined) return false;
+
+  // A follower can verify only the files that its temporary identity decrypts.
+  const isReadable = store.hasCurrentKeys(stored) && stored.temporaryRecipient === store.temporaryRecipient;
+  return isReadable && !isDamaged(stored) && store.isIntact(stored, 'checksum');
 }
 
 export function createCaptureTarget(label: string, deps: CopyDeps): CaptureTarget {
@@ -73,6 +85,13 @@ export function createCaptureTarget(label: string, deps: CopyDeps): CaptureTarge
           onCopied('export', bytes.length);
         });
         const timeMs = clock.wallMs();
+
+        const latest = store.manifest.exports.at(-1);
+        if (latest !== undefined && (await canReplaceNewExport(store, latest, counts))) {
+          const exports = [...store.manifest.exports.slice(0, -1), { ...latest, confirmedMs: timeMs }];
+          return store.commit({ ...store.manifest, fingerprint, highestEpoch, exports });
+        }
+
         await file.commit(`export.${Math.floor(timeMs / 1000)}.${extension}`, (stored, manifest) => ({
           ...manifest,
           fingerprint,

@@ -2,10 +2,16 @@
 
 import * as v from 'valibot';
 
-export const MAX_MANIFEST_VERSION = 2;
+export const MAX_MANIFEST_VERSION = 3;
 
-/** A release that knows only version 1 would restore unproven transactions as committed, and drop their record. */
-export const getManifestVersion = ({ unproven = [] }: Manifest): Manifest['version'] => (unproven.length > 0 ? 2 : 1);
+/**
+ * A release that knows only version 1 would restore unproven transactions as committed, and drop their record. One that
+ * does not know version 3 would restore a subtree as a whole ensemble.
+ */
+export function getManifestVersion({ source, unproven = [] }: Manifest): Manifest['version'] {
+  if (source.subtree !== undefined) return 3;
+  return unproven.length > 0 ? 2 : 1;
+}
 
 /** A zxid, which is stored as a hexadecimal string. */
 export const StoredZxid = v.pipe(
@@ -81,8 +87,15 @@ const ArchivedExportSchema = v.object({
   maskedAcls: v.optional(Count),
   /** Present if the export is proved to show the tree at this zxid. */
   consistentZxid: v.optional(StoredZxid),
+  /** The SHA-256 of the znodes' paths and stats. It leaves out the values, because the manifest is never encrypted. */
+  statDigest: v.optional(v.string()),
+  /** The time of the last later export that was dropped, because it equalled this one. */
+  confirmedMs: v.optional(StoredTime),
 });
 export type ArchivedExport = v.InferOutput<typeof ArchivedExportSchema>;
+
+/** Returns the last time at which the tree is known to have equalled an export. */
+export const getConfirmedMs = ({ timeMs, confirmedMs = timeMs }: ArchivedExport): number => confirmedMs;
 
 /** Whether an export has every znode of its subtree, with its whole ACL. */
 export const isCompleteExport = ({ unreadable, maskedAcls = 0 }: Pick<ArchivedExport, 'unreadable' | 'maskedAcls'>) =>
@@ -115,10 +128,10 @@ const FingerprintSchema = v.object({
 export type ArchiveFingerprint = v.InferOutput<typeof FingerprintSchema>;
 
 export const ManifestSchema = v.object({
-  version: v.picklist([1, MAX_MANIFEST_VERSION]),
+  version: v.picklist([1, 2, MAX_MANIFEST_VERSION]),
   createdMs: StoredTime,
-  /** The source of the latest run. The label is for display only. */
-  source: v.object({ kind: v.picklist(BACKUP_SOURCE_KINDS), label: v.string() }),
+  /** The source of the latest run. The label is for display only. Exports can be limited to a subtree. */
+  source: v.object({ kind: v.picklist(BACKUP_SOURCE_KINDS), label: v.string(), subtree: v.optional(v.string()) }),
   /** The age recipients of the latest run. The list is empty if the archive is not encrypted. */
   recipients: v.array(v.string()),
   /** The files up to this serial number were written before the recipients last changed. */

@@ -2,6 +2,7 @@
 
 import { recordDamage, type AuditDeps } from './archive-audit.ts';
 import {
+  getConfirmedMs,
   isCompleteExport,
   isDamaged,
   listArchivedFiles,
@@ -63,7 +64,7 @@ function planRetention(manifest: Manifest, cutoffMs: number): { kept: Manifest; 
     // The snapshot's own transaction is kept, because it links the snapshot to a later epoch.
     logs: manifest.logs.filter(({ last }) => last.zxid >= fromZxid),
     exports: manifest.exports.filter(
-      (file) => file.timeMs >= cutoffMs || exports.length === 0 || exports.includes(file),
+      (file) => getConfirmedMs(file) >= cutoffMs || exports.length === 0 || exports.includes(file),
     ),
     gaps: manifest.gaps.filter(({ afterZxid }) => afterZxid >= fromZxid),
     unproven: manifest.unproven?.filter(({ lastZxid }) => lastZxid >= fromZxid),

@@ -11,6 +11,7 @@ import { formatBackupSource, parseBackupSource, type BackupSourceAddress } from 
 type Route = Pick<ConnectionProfile, 'connectString' | 'access'>;
 
 const ADMIN_SERVER_PORT = 8080;
+const MAX_FOLDER_SUFFIX_LENGTH = 40;
 const getFirstHost = ({ connectString }: Route): string => parseConnectString(connectString).servers[0]?.host ?? '';
 
 /** Suggests the server to back up, in the form that `BackupSetup.host` has for a kind of source. */
@@ -40,8 +41,19 @@ export function suggestSetup(route: Route, archive: string, localDataDir: string
   return { kind, ...source, intervalMinutes: 60, archive, keepDays: 7, recipient: '', hook: '' };
 }
 
+/** Turns the suggested set-up into exports of a subtree. Their folder leaves the usual one free for a whole backup. */
+export const toHistorySetup = (suggested: BackupSetup, subtree: string): BackupSetup => ({
+  ...suggested,
+  kind: 'export',
+  subtree,
+  archive: `${suggested.archive}${subtree.replace(/[^\p{L}\p{N}]+/gu, '-').slice(0, MAX_FOLDER_SUFFIX_LENGTH)}`.replace(
+    /-$/,
+    '',
+  ),
+});
+
 /** Empties the fields that the kind of source does not use, which a form may have retained from another kind. */
-export function clearUnusedFields(setup: BackupSetup): BackupSetup {
+export function clearUnusedFields({ subtree = '/', ...setup }: BackupSetup): BackupSetup {
   const keepFor = (text: string, ...kinds: BackupSetupKind[]): string => (kinds.includes(setup.kind) ? text : '');
   return {
     ...setup,
@@ -50,6 +62,7 @@ export function clearUnusedFields(setup: BackupSetup): BackupSetup {
     logDir: keepFor(setup.logDir, 'local', 'ssh', 'kubectl'),
     sudoUser: keepFor(setup.sudoUser, 'ssh'),
     container: keepFor(setup.container, 'kubectl'),
+    ...(setup.kind === 'export' && subtree !== '/' && { subtree }),
     ...(setup.kind === 'external' && { recipient: '', hook: '' }),
   };
 }
@@ -95,6 +108,7 @@ export function toRunArguments(
     '--sudo': setup.sudoUser,
     '--container': setup.container,
     '--interval': source.kind === 'admin' || source.kind === 'export' ? `${setup.intervalMinutes}m` : '',
+    '--subtree': setup.subtree ?? '',
     '--encrypt-to': setup.recipient,
     '--hook': setup.hook,
   };

@@ -46,7 +46,10 @@ export interface FileSource {
   close(): Promise<void>;
 }
 
-export type ExportSummary = Pick<ArchivedExport, 'znodes' | 'unreadable' | 'maskedAcls' | 'consistentZxid'>;
+export type ExportSummary = Pick<
+  ArchivedExport,
+  'znodes' | 'unreadable' | 'maskedAcls' | 'consistentZxid' | 'statDigest'
+>;
 
 /** Adds one file to the archive, completely or not at all. */
 export interface CaptureTarget {
@@ -55,6 +58,8 @@ export interface CaptureTarget {
   /** Checks and stores an uncompressed snapshot. `zxid` is the one in the name of the server's own copy. */
   addSnapshot(zxid: bigint, chunks: ByteChunks): Promise<void>;
   /**
+   * Stores an export, unless it equals the previous one.
+   *
    * @param extension The extension of the export format without its first dot, such as `json` or `jsonl.gz`.
    * @param produce Writes the export, and returns its counts. Each call of `write` must be awaited.
    */
@@ -69,6 +74,8 @@ export interface CaptureSource {
   readonly kind: 'admin' | 'export';
   /** A description without secrets. */
   readonly label: string;
+  /** The path below the chroot to which exports are limited. */
+  readonly subtree?: string | undefined;
   readonly intervalMs: number;
   /** The minimum time between two captures, also after a failure and between separate runs. */
   readonly minIntervalMs: number;

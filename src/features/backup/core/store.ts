@@ -17,6 +17,8 @@ export interface ArchiveStore {
   readonly manifest: Manifest;
   /** The value that new files get in their field `temporaryRecipient`. */
   readonly temporaryRecipient: string | null;
+  /** Whether a file was encrypted to the keys of this run, or needs none. */
+  hasCurrentKeys(file: StoredFile): boolean;
   /** Compares a file on the disk with its entry in the manifest. */
   isIntact(file: StoredFile, depth: CheckDepth): Promise<boolean>;
   createFile(): Promise<PendingFile>;

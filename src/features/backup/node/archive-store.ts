@@ -82,9 +82,11 @@ export interface ArchiveStoreOptions {
 
 function checkCompatible(manifest: Manifest, { archive, source, encryption }: ArchiveStoreOptions): void {
   if (listArchivedFiles(manifest).length === 0) return;
-  const { kind } = manifest.source;
+  const { kind, subtree } = manifest.source;
   if (kind !== source.kind && !(isFileSourceKind(kind) && isFileSourceKind(source.kind)))
     throw new UsageError('BadOptions', errors.otherSourceKind({ archive, kind }));
+  if (subtree !== source.subtree)
+    throw new UsageError('BadOptions', errors.otherSubtree({ archive, path: subtree ?? '/' }));
   // The stored recipients are never used, because anyone who can write to a copy of the archive could add their own.
   if (manifest.recipients.length > 0 !== (encryption !== null))
     throw new UsageError(
@@ -156,8 +158,11 @@ export class DiskArchiveStore implements ArchiveStore {
 
   /** Whether some files were encrypted to other keys than those of this run. */
   get hasFilesWithOldKeys(): boolean {
-    const serial = this.#getOldKeysSerial();
-    return listArchivedFiles(this.#manifest).some((file) => getFileSerial(file) <= serial);
+    return !listArchivedFiles(this.#manifest).every((file) => this.hasCurrentKeys(file));
+  }
+
+  hasCurrentKeys(file: StoredFile): boolean {
+    return getFileSerial(file) > this.#getOldKeysSerial();
   }
 
   /** Replaces a small file in the archive's folder, even if the disk is full. */

@@ -91,7 +91,9 @@ async function readRecoveryPoint(archive: string, { at, identityFile, epoch, sig
 async function prepareRestore(archive: string, options: RestoreOptions, target: string | null = null) {
   const { at, keepSessions = false, signal } = options;
   const { replayed, manifest, problems, history } = await readRecoveryPoint(archive, options);
-  const { zxid, atMs, horizon, database } = replayed;
+  const { zxid, atMs, horizon, database, omissions } = replayed;
+  if (manifest.source.subtree !== undefined)
+    throw new IncompleteArchiveError(describeOmissions(omissions), omissions?.root ?? '/', zxid, false);
 
   const highestEpoch = Math.max(manifest.highestEpoch, getZxidEpoch(zxid), getZxidEpoch(horizon));
   const earlier = await readRestoreRecords(archive);

@@ -128,12 +128,15 @@ class BackupSession {
     for (const file of listArchivedFiles(after).filter(({ path }) => !known.has(path))) {
       this.#totals.newFiles++;
       this.#totals.newBytes += file.bytes;
-      if ('unreadable' in file) {
-        this.#totals.unreadable = file.unreadable;
-        this.#totals.maskedAcls = file.maskedAcls ?? 0;
-      }
       const kind = 'first' in file ? 'log' : 'zxid' in file ? 'snapshot' : 'export';
       this.#run.onEvent({ event: 'file', kind, path: file.path, bytes: file.bytes });
+    }
+
+    // A dropped export lacks the same znodes as the one that it has confirmed.
+    const latest = after.exports.at(-1);
+    if (latest !== undefined && latest !== before.exports.at(-1)) {
+      this.#totals.unreadable = latest.unreadable;
+      this.#totals.maskedAcls = latest.maskedAcls ?? 0;
     }
     void this.#hooks?.runPending();
   }
@@ -268,10 +271,11 @@ async function runLocked(
   stop: () => void,
 ): Promise<BackupRunResult> {
   const { archive, source, follow, signal, onEvent } = run;
+  const subtree = 'capture' in source ? source.subtree : undefined;
   let session: BackupSession | null = null;
   const store = await DiskArchiveStore.open({
     archive,
-    source: { kind: source.kind, label: source.label },
+    source: { kind: source.kind, label: source.label, ...(subtree !== undefined && { subtree }) },
     encryption,
     onStop: stop,
     onCommit: (before, after) => session?.onCommit(before, after),

@@ -17,6 +17,7 @@ import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import { findLocalEnsembleDirectory } from '#app/connections/service/profiles/local-ensemble-directory.ts';
 import { LOCAL_ENSEMBLE_SERVICE_KEY } from '../../local-ensemble/service/local-ensemble-service.ts';
 import { BackupSetup, type BackupTask } from '../contract.ts';
+import { backupRunErrors } from '../contract/run-errors.ts';
 import { backupSetupErrors as errors } from '../contract/setup-errors.ts';
 import { compareSourceWithEnsemble } from '../core/archive-identity.ts';
 import { clearUnusedFields, suggestSetup, toRunArguments, toSourceAddress } from '../core/setup.ts';
@@ -80,11 +81,19 @@ export class BackupService implements BackupArchiveLocator {
    * Checks and saves a set-up.
    *
    * @returns A warning if a new source could not be compared with the connection's ensemble.
-   * @throws UsageError BadOptions if the source belongs to another ensemble.
+   * @throws UsageError BadOptions if the source belongs to another ensemble, or if a new set-up would replace one.
    */
-  async saveSetup(profileId: string, draft: BackupSetup, signal: CancelSignal): Promise<KeyedMessage | null> {
+  async saveSetup(
+    profileId: string,
+    draft: BackupSetup,
+    signal: CancelSignal,
+    isNew = false,
+  ): Promise<KeyedMessage | null> {
     const setup = await this.#check(profileId, clearUnusedFields(draft));
     const previous = await this.#find(profileId);
+    if (isNew && previous !== null)
+      throw new UsageError('BadOptions', errors.alreadySetUp({ archive: previous.archive }));
+
     const isNewSource = SOURCE_FIELDS.some((field) => setup[field] !== previous?.[field]);
     const warning = isNewSource ? await this.#compareSource(profileId, setup, signal) : null;
     await this.#store(profileId, setup);
@@ -241,6 +250,15 @@ export class BackupService implements BackupArchiveLocator {
     const writer = (await profiles.list()).find(({ id }) => id === writerId);
     if (writer !== undefined && setup.kind !== 'external')
       throw new UsageError('BadOptions', errors.archiveInUse({ archive, name: writer.name }));
+    await this.#checkSubtree(setup);
     return setup;
+  }
+
+  /** A run would refuse the archive too, but only after the working settings have been replaced. */
+  async #checkSubtree({ kind, archive, subtree }: BackupSetup): Promise<void> {
+    // The run reports an archive that cannot be read.
+    const existing = kind === 'export' ? await this.platform.describe(archive).catch(() => null) : null;
+    if (existing?.contents === 'exports' && existing.snapshots.length > 0 && existing.subtree !== subtree)
+      throw new UsageError('BadOptions', backupRunErrors.otherSubtree({ archive, path: existing.subtree ?? '/' }));
   }
 }

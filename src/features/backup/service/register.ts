@@ -40,8 +40,8 @@ export function createBackupFeature(platform: BackupPlatform | undefined): Backe
       };
       return {
         'backup.getSetup': ({ profileId }) => service.getSetup(profileId),
-        async 'backup.setSetup'({ profileId, setup }, { signal }) {
-          if (setup !== null) return service.saveSetup(profileId, setup, signal);
+        async 'backup.setSetup'({ profileId, setup, isNew }, { signal }) {
+          if (setup !== null) return service.saveSetup(profileId, setup, signal, isNew);
           await service.removeSetup(profileId);
           return null;
         },

@@ -181,9 +181,13 @@ function browse(at: ArchivePoint): void {
           <Button :icon="FolderClock" :disabled="!point || !isReadable" :busy="busy" @click="point && browse(point)">{{
             t('backup.browseAt')
           }}</Button>
-          <Button :icon="RotateCcw" :disabled="!point || !isReadable" @click="point && openRestore(point)">{{
-            t('backup.restore.open')
-          }}</Button>
+          <Button
+            v-if="!overview.subtree"
+            :icon="RotateCcw"
+            :disabled="!point || !isReadable"
+            @click="point && openRestore(point)"
+            >{{ t('backup.restore.open') }}</Button
+          >
         </div>
         <LocalPathField
           v-if="overview.isEncrypted"

@@ -90,9 +90,18 @@ const stop = ({ archive, kind }: BackupTask): Promise<unknown> =>
       :title="t('backup.freshnessUnknown')"
       >{{ t('backup.freshnessHint') }}</BackupNotice
     >
-    <BackupNotice v-if="overview && overview.contents !== 'logs'" severity="info" :title="t('backup.notPointInTime')">{{
-      t(`backup.contents.${overview.contents}`)
-    }}</BackupNotice>
+    <BackupNotice
+      v-if="overview?.subtree"
+      severity="info"
+      :title="t('backup.onlySubtree', { path: overview.subtree })"
+      >{{ t('backup.onlySubtreeText') }}</BackupNotice
+    >
+    <BackupNotice
+      v-else-if="overview && overview.contents !== 'logs'"
+      severity="info"
+      :title="t('backup.notPointInTime')"
+      >{{ t(`backup.contents.${overview.contents}`) }}</BackupNotice
+    >
   </div>
 </template>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Edits the backup set-up of a saved connection. */
+/** Edits the backup set-up of a saved connection. With `isHistory`, it creates one of exports, and starts it. */
 import { computed, reactive, ref, watch } from 'vue';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
@@ -9,9 +9,11 @@ import LocalPathField from '#app/shared/view/components/base/LocalPathField.vue'
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
+import { usePathValidator } from '#app/shared/view/i18n/use-path-validator.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
+import { escapeForDisplay, unescapeDisplayText } from '#core/model/display-escape.ts';
 import type { BackupSetup } from '../contract.ts';
 import { MIN_SNAPSHOT_INTERVAL_MS } from '../core/admin-server.ts';
 import { suggestSourceHost } from '../core/setup.ts';
@@ -20,14 +22,16 @@ import BackupNotice from './BackupNotice.vue';
 import BackupSourceChoice from './BackupSourceChoice.vue';
 import { useBackupStore } from './store.ts';
 
-const { profileId, saved, suggested } = defineProps<{
+const { profileId, saved, suggested, isHistory } = defineProps<{
   profileId: string;
   saved: BackupSetup | null;
   suggested: BackupSetup;
+  isHistory?: boolean;
 }>();
-const emit = defineEmits<{ close: [] }>();
+const emit = defineEmits<{ close: []; started: [] }>();
 const { t, translateBackend } = useText();
 const format = useFormat();
+const findPathProblem = usePathValidator();
 const profiles = useProfilesStore();
 const toasts = useToastsStore();
 const store = useBackupStore();
@@ -35,6 +39,7 @@ const store = useBackupStore();
 const initial = saved ?? suggested;
 const form = reactive({
   ...initial,
+  subtree: escapeForDisplay(initial.subtree ?? '/'),
   keepDays: String(initial.keepDays),
   intervalMinutes: String(initial.intervalMinutes),
 });
@@ -51,12 +56,15 @@ const intervalProblem = computed(() => {
   const isTooShort = form.kind === 'admin' && Number(form.intervalMinutes) < min;
   return findNumberProblem(form.intervalMinutes) ?? (isTooShort ? t('backup.setup.tooOften', { min }) : undefined);
 });
+const subtree = computed(() => (form.kind === 'export' && unescapeDisplayText(form.subtree.trim())) || '/');
+const subtreeProblem = computed(() => findPathProblem(subtree.value) ?? undefined);
 const toNumber = (text: string, fallback: number): number => (findNumberProblem(text) ? fallback : Number(text));
 
 const canSave = computed(() => {
   const required = [form.archive, hostKind.value && form.host, readsFiles.value ? form.path : undefined];
   if (required.some((text) => text?.trim() === '')) return false;
   if (!writesArchive.value) return true;
+  if (subtreeProblem.value !== undefined) return false;
   if (!readsFiles.value && intervalProblem.value !== undefined) return false;
   return findNumberProblem(form.keepDays) === undefined && !(encrypts.value && form.recipient.trim() === '');
 });
@@ -90,27 +98,33 @@ function remove(): Promise<unknown> {
 async function save(closing: AbortSignal): Promise<void> {
   const setup = {
     ...form,
+    subtree: subtree.value,
     keepDays: toNumber(form.keepDays, initial.keepDays),
     intervalMinutes: toNumber(form.intervalMinutes, initial.intervalMinutes),
     recipient: encrypts.value ? form.recipient : '',
   };
-  const warning = await store.call('backup.setSetup', { profileId, setup }, closing);
+  const warning = await store.call('backup.setSetup', { profileId, setup, isNew: saved === null }, closing);
   if (warning !== null) toasts.showSticky(translateBackend(warning), undefined, undefined, 'warning');
+  if (!isHistory) return;
+
+  await store.call('backup.start', { profileId, follow: true });
+  emit('started');
 }
 </script>
 
 <template>
   <FormDialog
-    :title="t('backup.setup.title')"
+    :title="isHistory ? t('backup.history.title', { path: subtree }) : t('backup.setup.title')"
     :width="720"
-    :submit="t('common.save')"
+    :submit="t(isHistory ? 'backup.history.start' : 'common.save')"
     :action="save"
     :disabled="!canSave"
     :failure-title="t('backup.setup.failed')"
     @close="emit('close')"
   >
     <div class="setup">
-      <BackupSourceChoice v-model="form.kind" class="wide" />
+      <div v-if="isHistory" class="wide stack"><slot /></div>
+      <BackupSourceChoice v-else v-model="form.kind" class="wide" />
       <template v-if="hostKind">
         <TextField
           v-model="form.host"
@@ -144,6 +158,14 @@ async function save(closing: AbortSignal): Promise<void> {
         :label="t('backup.setup.interval')"
         :hint="t('backup.setup.intervalHint')"
         :problem="intervalProblem"
+      />
+      <TextField
+        v-if="form.kind === 'export' && !isHistory"
+        v-model="form.subtree"
+        mono
+        :label="t('backup.setup.subtree')"
+        :hint="t('backup.setup.subtreeHint')"
+        :problem="subtreeProblem"
       />
       <LocalPathField
         v-model="form.archive"

@@ -2,7 +2,8 @@
 
 import { DatabaseBackup } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { registerCommand } from '#app/shared/view/base/commands.ts';
+import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
+import { registerCommand, registerNodeCommand } from '#app/shared/view/base/commands.ts';
 import { appStartHooks } from '#app/shared/view/base/start-hooks.ts';
 import { registerView } from '#app/shared/view/base/views.ts';
 import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
@@ -32,11 +33,15 @@ declare module '#app/shared/view/base/commands.ts' {
   interface FeatureCommands {
     openBackupArchive: true;
   }
+  interface FeatureNodeCommands {
+    keepHistory: true;
+  }
 }
 
 declare module '#app/shared/view/stores/dialogs.ts' {
   interface Dialogs {
     openBackupArchive: object;
+    keepHistory: { readonly connectionId: string; readonly path: string };
   }
 }
 
@@ -62,6 +67,21 @@ registerCommand('openBackupArchive', {
   title: 'backup.command.openBackupArchive',
   keywords: ['restore', 'disaster', 'decrypt', 'age', '恢复', '灾备', '解密'],
   menu: 'file:new',
+});
+
+registerDialog(
+  'keepHistory',
+  defineAsyncComponent(() => import('./KeepHistoryDialog.vue')),
+);
+registerNodeCommand('keepHistory', {
+  title: 'backup.command.keepHistory',
+  keywords: ['backup', 'audit', 'record', '备份', '审计', '记录'],
+  icon: DatabaseBackup,
+  menu: 'node:subtree',
+  order: 8,
+  live: true,
+  when: hasCommandTargetZnode,
+  run: ({ connectionId, path }) => useDialogsStore().open({ kind: 'keepHistory', connectionId, path }),
 });
 
 appStartHooks.add(() => {

@@ -19,6 +19,10 @@ const call = <Name extends Extract<CommandName, `backup.${string}`>>(
 const onRestoreProgress = (archive: string, listener: (progress: number) => void): (() => void) =>
   getBackend().on('backup.restoreProgress', (event) => event.archive === archive && listener(event.progress));
 
+/** Returns null if the server cannot count them. */
+const countZnodes = async (connectionId: string, path: string, signal: AbortSignal): Promise<number | null> =>
+  (await getBackend().call('tree.countNodes', { connectionId, path }, { signal })).nodes;
+
 export const useBackupStore = defineStore('backup', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
@@ -72,5 +76,16 @@ export const useBackupStore = defineStore('backup', () => {
     workbench.showOnRight(connectionId);
   }
 
-  return { tasks, setupRevision, identityFiles, start, call, onRestoreProgress, withIdentity, open, browse };
+  return {
+    tasks,
+    setupRevision,
+    identityFiles,
+    start,
+    call,
+    countZnodes,
+    onRestoreProgress,
+    withIdentity,
+    open,
+    browse,
+  };
 });

@@ -234,7 +234,7 @@ test('a manifest is refused if it was changed, is newer, or names a file outside
   const escaping = formatManifest({ ...manifest, logs: [{ ...manifest.logs[0]!, path: 'data/../../log.1' }] });
   for (const [changed, problem] of [
     [text.replace('"highestEpoch":1', '"highestEpoch":3'), 'is damaged'],
-    [text.replace('"version":1', '"version":3'), 'needs a newer Zooscope'],
+    [text.replace('"version":1', '"version":4'), 'needs a newer Zooscope'],
     [escaping, 'is damaged'],
     ['null', 'is damaged'],
   ] as const) {
@@ -246,7 +246,7 @@ test('a manifest is refused if it was changed, is newer, or names a file outside
 test('the copy does not replace an intact manifest of a newer version', async () => {
   server.write(1);
   await backUp();
-  const checksum = createHash('sha256').update('{"version":3}').digest('hex');
-  writeFileSync(join(archive, 'manifest.json'), JSON.stringify({ version: 3, checksum }));
+  const checksum = createHash('sha256').update('{"version":4}').digest('hex');
+  writeFileSync(join(archive, 'manifest.json'), JSON.stringify({ version: 4, checksum }));
   await expect(backUp()).rejects.toThrow('newer Zooscope');
 });

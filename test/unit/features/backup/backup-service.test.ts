@@ -5,8 +5,8 @@ import { expect, test, vi } from 'vitest';
 import { createPlainTcpAccessSettings, type AccessSettings } from '#app/connections/contract/access.ts';
 import { CancelledError, UsageError } from '#core/model/errors.ts';
 import { waitForAbort } from '#core/tasks/cancel.ts';
-import type { BackupSetup } from '#features/backup/contract.ts';
-import { suggestSetup } from '#features/backup/core/setup.ts';
+import type { ArchiveOverview, BackupSetup } from '#features/backup/contract.ts';
+import { suggestSetup, toHistorySetup } from '#features/backup/core/setup.ts';
 import type { BackupPlatform, BackupRunRequest } from '#features/backup/service/ports.ts';
 import { parseCliArguments } from '#test/support/command-line.ts';
 import {
@@ -20,6 +20,8 @@ const STORED = JSON.parse(
 ) as { schema: number; setups: (BackupSetup & { profileId: string })[] };
 const { profileId: STORED_PROFILE_ID, ...SETUP } = STORED.setups[0]!;
 
+const SHOP_ARCHIVE = { contents: 'exports', subtree: '/shop', snapshots: [{}] } as ArchiveOverview;
+
 function startApp(backups = createMemoryDocumentStore(), profiles = createMemoryDocumentStore()) {
   const running = new Set<BackupRunRequest>();
   const unused = () => expect.unreachable();
@@ -32,7 +34,7 @@ function startApp(backups = createMemoryDocumentStore(), profiles = createMemory
     getLocalDataDir: unused,
     checkRecipient: unused,
     generateKey: unused,
-    describe: unused,
+    describe: async (archive) => (archive === '/of-shop' ? SHOP_ARCHIVE : null),
     unlock: unused,
     async runWorker(name, request, { signal }) {
       if (name === 'verify') throw new UsageError('BadOptions', 'wrong key');
@@ -60,6 +62,19 @@ test('the stored sample opens, and is written back unchanged', async () => {
   await app.call('backup.setSetup', { profileId, setup: SETUP });
   expect([backups.saves, backups.stored]).toEqual([1, { kind: 'document', value }]);
   expect(JSON.stringify(app.stores.profiles.stored)).not.toContain('rclone');
+});
+
+test('keeping history has its subtree in the cron line, and replaces neither a backup nor another subtree', async () => {
+  const { app, profileId } = await createApp();
+  const setup = toHistorySetup((await app.call('backup.getSetup', { profileId })).suggested, '/config');
+  const save = (archive: string) => ({ profileId, setup: { ...setup, archive }, isNew: true });
+
+  expect((await app.fail('backup.setSetup', save('/of-shop'))).message).toContain('holds exports of /shop');
+  await app.call('backup.setSetup', save(setup.archive));
+  expect((await app.call('backup.unattended', { profileId })).cron).toMatch(/orders-config .*--subtree \/config/);
+
+  expect((await app.fail('backup.setSetup', save('/new'))).message).toContain('already has a backup');
+  expect((await app.call('backup.getSetup', { profileId })).saved?.archive).toBe('/backups/orders-config');
 });
 
 test.each<[string, Partial<AccessSettings>, Partial<BackupSetup>]>([

@@ -49,11 +49,14 @@ export class DamagedArchiveError extends UsageError {
 export class IncompleteArchiveError extends UsageError {
   readonly root: string;
   readonly zxid: bigint;
+  /** False for the archive of a subtree, which was never meant to replace an ensemble. */
+  readonly canBeAccepted: boolean;
 
-  constructor(reasons: readonly KeyedMessage[], root: string, zxid: bigint) {
+  constructor(reasons: readonly KeyedMessage[], root: string, zxid: bigint, canBeAccepted = true) {
     super('BadOptions', restoreMessages.incomplete({ reasons: joinMessages('semicolon', reasons) }));
     this.root = root;
     this.zxid = zxid;
+    this.canBeAccepted = canBeAccepted;
   }
 }
 

@@ -5,6 +5,7 @@ import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import { CancelledError, ConnectionLostError, UsageError } from '#core/model/errors.ts';
+import { toAbsolutePath } from '#core/model/relative-path.ts';
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import { describeInconsistency } from '#core/transfer/jobs/export.ts';
@@ -14,6 +15,7 @@ import { wrapOutputWithDraft } from '#platform/transfer/draft-output.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { backupRemoteErrors as errors } from '../../contract/remote-errors.ts';
 import type { CaptureSource, CaptureTarget, ExportSummary } from '../../core/source.ts';
+import { StatDigest } from './stat-digest.ts';
 
 interface ExportSessions extends JobSessionProvider {
   /** Says why the ensemble is unreachable, if that is known. */
@@ -22,6 +24,8 @@ interface ExportSessions extends JobSessionProvider {
 
 export interface ExportSourceSettings {
   readonly connect: string;
+  /** The path below the chroot to export. The default is the whole tree. */
+  readonly subtree?: string | undefined;
   /** The archive's folder, which holds the draft of an export. */
   readonly archive: string;
   /** Called for each export. No session is open between two exports. */
@@ -45,6 +49,7 @@ export function createExportSource(settings: ExportSourceSettings): CaptureSourc
   return {
     kind: 'export',
     label: settings.connect,
+    subtree: settings.subtree === '/' ? undefined : settings.subtree,
     intervalMs: Math.max(settings.intervalMs, MIN_EXPORT_INTERVAL_MS),
     minIntervalMs: 0,
     async capture(target, signal) {
@@ -72,7 +77,7 @@ export function createExportSource(settings: ExportSourceSettings): CaptureSourc
 }
 
 async function runExport(
-  { connect, archive, createSessions, timeoutMs, onWarning }: ExportSourceSettings,
+  { connect, subtree = '/', archive, createSessions, timeoutMs, onWarning }: ExportSourceSettings,
   scheduler: RequestScheduler,
   verify: CaptureTarget['checkEnsemble'],
   write: ExportOutput['write'],
@@ -81,9 +86,14 @@ async function runExport(
   const source = Object.assign(await createSessions(scheduler), { verify });
 
   const unreadablePaths: string[] = [];
-  const to = wrapOutputWithDraft(createStreamOutput(write), archive);
+  const digest = new StatDigest();
+  const output = createStreamOutput((bytes) => {
+    digest.update(bytes);
+    return write(bytes);
+  });
+  const to = wrapOutputWithDraft(output, archive);
   const job = createTransferJob(
-    { kind: 'export', from: { kind: 'live', source, path: '/' }, to, consistency: 'try' },
+    { kind: 'export', from: { kind: 'live', source, path: subtree }, to, consistency: 'try' },
     { dryRun: false, ephemerals: false, acl: true, nodesPerSecondMax: null },
     {
       clock: nodeJsClock,
@@ -94,7 +104,8 @@ async function runExport(
       onProgress: () => undefined,
       onItems(items) {
         for (const { path, reason } of items) {
-          if (reason === 'unreadable' && unreadablePaths.length <= MAX_LISTED_PATHS) unreadablePaths.push(`/${path}`);
+          if (reason === 'unreadable' && unreadablePaths.length <= MAX_LISTED_PATHS)
+            unreadablePaths.push(toAbsolutePath(subtree, path));
         }
       },
     },
@@ -120,7 +131,8 @@ async function runExport(
   if (consistency?.consistent === false)
     onWarning(errors.exportNotConsistent({ cause: describeInconsistency(consistency.reason) }));
 
-  const summary = { znodes: progress.counts.create, unreadable, ...(maskedAcls > 0 && { maskedAcls }) };
+  const counts = { znodes: progress.counts.create, unreadable, ...(maskedAcls > 0 && { maskedAcls }) };
+  const summary = { ...counts, statDigest: digest.finish() };
   return consistency?.consistent === true ? { ...summary, consistentZxid: consistency.zxid } : summary;
 }
 

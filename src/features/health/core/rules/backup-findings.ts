@@ -7,7 +7,13 @@ import type { IncompleteReason } from '#core/model/completeness.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { EnsembleMatch } from '#core/client/ensemble-fingerprint.ts';
 import type { ComparableArchive } from '#features/backup/core/archive-identity.ts';
-import { isDamaged, isFileSourceKind, listArchivedFiles, type Manifest } from '#features/backup/core/manifest.ts';
+import {
+  getConfirmedMs,
+  isDamaged,
+  isFileSourceKind,
+  listArchivedFiles,
+  type Manifest,
+} from '#features/backup/core/manifest.ts';
 import { computeRecoveryOverview } from '#features/backup/core/recovery-windows.ts';
 import { isRunAlive, type BackupProblem, type RunStatus } from '#features/backup/core/run-status.ts';
 import type { VerificationRecord } from '#features/backup/core/verification-record.ts';
@@ -69,7 +75,10 @@ export const isBackupStarting = ({ manifest, status, verification }: BackupDocum
 
 /** Returns the time of the last backup. A copy of an archive may have no status, so its newest data counts then. */
 export function getLastBackupMs({ manifest: { cursor, snapshots, exports }, status }: BackupDocuments): number | null {
-  const times = [cursor, snapshots.at(-1), exports.at(-1)].flatMap((each) => each?.timeMs ?? []);
+  const times = [
+    ...[cursor, snapshots.at(-1)].flatMap((each) => each?.timeMs ?? []),
+    ...exports.slice(-1).map(getConfirmedMs),
+  ];
   return status?.lastSuccessMs ?? (times.length === 0 ? null : Math.max(...times));
 }
 

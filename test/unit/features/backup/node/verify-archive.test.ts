@@ -101,7 +101,7 @@ test('a changed manifest is damage, but a newer format or another folder is a us
   const text = readFileSync(file, 'utf8');
   writeFileSync(file, text.replace('"highestEpoch":4', '"highestEpoch":5'));
   expect(await listDamagedFiles(archive)).toEqual(['manifest.json']);
-  writeFileSync(file, text.replace('"version":1', '"version":3'));
+  writeFileSync(file, text.replace('"version":1', '"version":4'));
   await expect(checkArchive(archive.path, { signal })).rejects.toThrow('needs a newer Zooscope');
   await expect(verifyArchive(home, { signal })).rejects.toThrow('is not a backup archive');
   expect(await readVerificationRecord(home)).toBeNull();

@@ -2,7 +2,7 @@
 
 export const backupMessages = {
   view: { backups: { name: 'Backups', show: 'Show backups' } },
-  command: { openBackupArchive: 'Open backup archive…' },
+  command: { openBackupArchive: 'Open backup archive…', keepHistory: 'Keep history…' },
   none: 'Server backups are not set up',
   noneText: 'A backup copies a server’s snapshots and transaction logs, so that you can restore any point in time.',
   setUp: 'Set up backups…',
@@ -64,6 +64,8 @@ export const backupMessages = {
     checksums: 'The checksums match. No restore was tested.',
     failed: 'Verification failed on {time}:',
   },
+  onlySubtree: 'This archive has only {path}.',
+  onlySubtreeText: 'It cannot restore a whole ensemble. Changes between two exports are not recorded.',
   notPointInTime: 'This archive is not point-in-time.',
   contents: {
     snapshots: 'It has no transaction logs, so changes between two snapshots cannot be restored.',
@@ -178,6 +180,8 @@ export const backupMessages = {
     logDirHint: 'The server’s dataLogDir, if it has one.',
     interval: 'Interval in minutes',
     intervalHint: 'Applies to continuous backup.',
+    subtree: 'Subtree',
+    subtreeHint: 'Only this znode and its descendants are exported.',
     archive: 'Archive folder',
     archiveHint: 'Use a different disk from the server’s.',
     keep: 'Retention in days',
@@ -200,6 +204,18 @@ export const backupMessages = {
     removeTitle: 'Remove the backup settings?',
     removeText: 'Zooscope stops backing up this connection, and stops its backup alerts. The archive is not deleted.',
     failed: 'Could not save the settings',
+  },
+  history: {
+    title: 'Keep history of {path}',
+    reads: 'Each run reads {n} {n|znode|znodes} at {path}, and stores all values and ACLs unless nothing has changed.',
+    readsAll: 'Each run reads every znode at {path}, and stores all values and ACLs unless nothing has changed.',
+    runs: 'This is the connection’s backup, and runs while Zooscope is open. Backups has a cron line for other times.',
+    start: 'Keep history',
+    started: 'Started the backup of {path}',
+    covered:
+      'This connection already has a backup in {archive}, which includes {path}. Backups shows whether it is running.',
+    otherSubtree:
+      'A connection has one backup, and this one keeps {path}. To keep both subtrees, enter a common ancestor and a new folder in the backup settings.',
   },
   unattended: {
     open: 'Run without the app…',

@@ -5,7 +5,7 @@ import type * as en from '../en/backup.ts';
 
 export const backupMessages: TranslationOf<typeof en.backupMessages> = {
   view: { backups: { name: '备份', show: '显示备份' } },
-  command: { openBackupArchive: '打开备份归档…' },
+  command: { openBackupArchive: '打开备份归档…', keepHistory: '保留历史…' },
   none: '尚未配置服务器备份',
   noneText: '备份会复制服务器的快照和事务日志，以便恢复到任意时间点。',
   setUp: '配置备份…',
@@ -61,6 +61,8 @@ export const backupMessages: TranslationOf<typeof en.backupMessages> = {
     checksums: '校验和一致，未进行恢复测试。',
     failed: '{time} 的验证失败：',
   },
+  onlySubtree: '此归档只包含 {path}。',
+  onlySubtreeText: '它不能用于恢复整个集群。两次导出之间的变更不会被记录。',
   notPointInTime: '该归档不支持按时间点恢复。',
   contents: {
     snapshots: '其中没有事务日志，因此无法恢复两个快照之间的变更。',
@@ -161,6 +163,8 @@ export const backupMessages: TranslationOf<typeof en.backupMessages> = {
     interval: '间隔（分钟）',
     intervalHint: '用于持续备份。',
     archive: '归档文件夹',
+    subtree: '子树',
+    subtreeHint: '只导出此节点及其后代节点。',
     archiveHint: '建议不要与服务器使用同一块磁盘。',
     keep: '保留天数',
     keepHint: '每次备份都会删除更早的恢复点。',
@@ -182,6 +186,17 @@ export const backupMessages: TranslationOf<typeof en.backupMessages> = {
     removeTitle: '移除备份设置？',
     removeText: 'Zooscope 将停止备份该连接，也不再发出备份告警。归档不会被删除。',
     failed: '无法保存设置',
+  },
+  history: {
+    title: '保留 {path} 的历史',
+    reads: '每次运行会读取 {path} 下的 {n} 个节点，并保存所有值和 ACL；没有变化时不保存。',
+    readsAll: '每次运行会读取 {path} 下的所有节点，并保存所有值和 ACL；没有变化时不保存。',
+    runs: '这就是此连接的备份，仅在 Zooscope 打开时运行。如需在其他时间运行，可使用“备份”中的 cron 配置行。',
+    start: '保留历史',
+    started: '已开始备份 {path}',
+    covered: '此连接已有备份（位于 {archive}），其中包含 {path}。可在“备份”中查看它是否正在运行。',
+    otherSubtree:
+      '每个连接只有一个备份，当前备份保留的是 {path}。如需同时保留两个子树，请在备份设置中输入它们的共同祖先和一个新文件夹。',
   },
   unattended: {
     open: '脱离应用运行…',

@@ -26,6 +26,7 @@ export const backupRunTranslations: BackendTranslations<typeof backupRunErrors> 
     sourceBehind:
       '{source} 的数据落后于归档中已有的 zxid {zxid}。请等待服务器完成同步；如果它曾被清空或恢复，请备份到新的文件夹',
     otherSourceKind: '{archive} 来自另一种类型的备份源（{kind}），请备份到新的文件夹',
+    otherSubtree: '{archive} 保存的是 {path} 的导出。请将其他子树备份到新文件夹',
     archiveEncrypted: '{archive} 已加密，请在备份设置中填写其公钥',
     keysChanged:
       '{archive} 中较早的文件是用其他密钥加密的。请保留旧私钥：恢复时可能同时需要新旧私钥。如只想使用新密钥，请备份到新的文件夹',

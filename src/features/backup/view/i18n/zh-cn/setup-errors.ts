@@ -7,6 +7,7 @@ export const backupSetupTranslations: BackendTranslations<typeof backupSetupErro
     title: '备份设置',
     unsupported: '当前运行环境不支持备份',
     notSetUp: '该连接没有备份来源，请在备份设置中选择',
+    alreadySetUp: '此连接已有备份，归档位于 {archive}。请在备份设置中修改',
     notAbsolute: '{path} 不是绝对路径，请输入完整路径',
     archiveInUse: '{archive} 已是连接 {name} 的归档，请选择其他文件夹',
     otherEnsemble:
