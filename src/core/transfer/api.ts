@@ -3,6 +3,7 @@
  * and results. The caller provides the sessions, files and logs. The caller is the app's transfer service or the CLI.
  */
 
+import type { Stat } from '../model/stat.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Acl } from '../model/acl.ts';
 import type { Atomicity } from '../model/atomicity.ts';
@@ -210,6 +211,8 @@ export type JobSpec =
       readonly compareValues?: ValueComparer | undefined;
       /** Whether each difference has its `versions`. */
       readonly listsVersions?: true | undefined;
+      /** Whether each difference has its `stats`. */
+      readonly listsStats?: boolean | undefined;
     };
 
 export interface JobOptions extends ExclusionOptions {
@@ -279,6 +282,7 @@ export interface JobNodeResult extends ValueDetails {
   /** Set by a comparison of values if equal data would not prove the znodes identical, as with a hidden ACL. */
   readonly hasUncomparedPart?: true | undefined;
   readonly versions?: ZnodeVersions | undefined;
+  readonly stats?: { readonly a: Stat | null; readonly b: Stat | null } | undefined;
 }
 
 export type JobCounts = Readonly<Record<TransferZnodeAction, number>>;

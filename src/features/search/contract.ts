@@ -66,6 +66,15 @@ export const SpaceUsageReport = v.object({
 });
 export type SpaceUsageReport = v.InferOutput<typeof SpaceUsageReport>;
 
+/** What a znode's stat says about the time since a given moment. */
+const LiveChange = v.object({
+  path: NodePathSchema,
+  stat: StatSchema,
+  change: v.nullable(v.picklist(['created', 'modified'])),
+  mayHaveLostChildren: v.boolean(),
+});
+export type LiveChange = v.InferOutput<typeof LiveChange>;
+
 const RateLimitSchema = v.nullable(v.pipe(v.number(), v.minValue(1)));
 /**
  * The parameters that all scans share. `scanId` is a scan id that the UI chooses, so that it can recognise the scan's
@@ -98,6 +107,12 @@ export const searchCommands = {
       filterPreview: v.optional(FilterPreviewSchema),
       paths: v.optional(v.object({ steps: v.string(), isTruncated: v.boolean() })),
     }),
+  ),
+  /** Lists what the stats of a subtree say has changed since a time. `counts.found` includes those beyond the limit. */
+  'search.listChanges': defineCommand(
+    'read',
+    v.object({ ...scanFields, path: NodePathSchema, sinceMs: v.number() }),
+    v.object({ changes: v.array(LiveChange), counts: SubtreeScanCounters }),
   ),
   /**
    * Measures the space usage of a subtree. With `sample`, only some znodes of an ensemble are read. A file is always

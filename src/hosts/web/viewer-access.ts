@@ -62,6 +62,7 @@ const calls: ViewerAccess['calls'] = {
   'cluster.status': ({ connectionId }, run) => run({ connectionId }),
   'cluster.watch': true,
   'search.run': (params, run) => run({ ...params, nodesPerSecondMax: SEARCH_NODES_PER_SECOND }),
+  'search.listChanges': (params, run) => run({ ...params, nodesPerSecondMax: SEARCH_NODES_PER_SECOND }),
   'overview.detectUsages': true,
   'lenses.find': async (params, run) => ({ ...(await run(params)), own: { folder: '', names: [], problems: [] } }),
   'lenses.read': (params, run) => run({ ...params, all: false }),

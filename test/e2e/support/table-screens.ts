@@ -163,6 +163,15 @@ export const TABLE_SCREENS = {
     ],
     narrowSizes: [[720, 600]],
   },
+  liveChanges: {
+    steps: [
+      openNode(SETTINGS_PATH),
+      runCommand(text.compare.changesSince),
+      // The ensemble did not exist a week ago, so its logs are no evidence.
+      clickRole('radio', '7 days'),
+      showTable('liveChanges'),
+    ],
+  },
   restart: {
     steps: [
       runCommand(text.view.cluster.show),

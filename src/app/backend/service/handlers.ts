@@ -22,6 +22,7 @@ import type { ConnectionsService } from '../../connections/service/connections-s
 import type { CommandHandlersFor, ServiceEventEmitFn } from '../../shared/service/context.ts';
 import { createHistoryHandlers } from '../../activity/service/history-handlers.ts';
 import type { UndoJournal } from '../../history/service/journal.ts';
+import { createEvidenceHandlers, type EvidenceDeps } from '../../history/service/evidence-handlers.ts';
 import { createTimelineHandlers, type TimelineDeps } from '../../history/service/timeline-handlers.ts';
 import { createDeletionService } from '../../znodes/service/deletion-service.ts';
 import { createDraftHandlers } from '../../znodes/service/draft-handlers.ts';
@@ -70,6 +71,7 @@ export interface BackendHandlerDeps {
   readonly sources: NodeSourceRegistry;
   readonly journal: UndoJournal;
   readonly timelineSources: TimelineDeps['timelineSources'];
+  readonly evidenceSources: EvidenceDeps['evidenceSources'];
   readonly writer: ChangeWriter;
   readonly transfers: JobService;
   readonly cluster: ClusterService;
@@ -111,6 +113,7 @@ export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<
     ...createJobHandlers(deps.transfers, connections, sources, ports),
     ...createHistoryHandlers(deps),
     ...createTimelineHandlers(deps),
+    ...createEvidenceHandlers(deps, (file, zxid) => deps.sources.files.keptTree.choose(file, zxid)),
     // The handlers that query the ensemble's servers.
     ...createClusterHandlers(deps.cluster),
   };

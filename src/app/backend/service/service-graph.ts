@@ -87,8 +87,9 @@ export function createServiceGraph(ports: PlatformAdapters, events: Emitter<Serv
 
   const identityDeps: SessionIdentityLookupDeps = { hash: ports.hash, logger: ports.logger };
   const sources = new NodeSourceRegistry({ ...identityDeps, ports, connections, emit });
+  hooks.onShutdown('afterConnections', () => Promise.resolve(sources.files.keptTree.release()));
   const registry = new ServiceRegistry();
-  const extensions = { hooks, registry, timelineSources: new Map() };
+  const extensions = { hooks, registry, timelineSources: new Map(), evidenceSources: [] };
   const sharing = createSharedProfiles(ports.openStore('shared-connections'), notices, emit, ports.configuredProfiles);
   const windows = new WindowConnections(ports.clock, connections, ports.app.isViewer === true);
 

@@ -47,7 +47,15 @@ const MIN_ROWS_FOR_PATH_FILTER = 8;
 /** Reading one znode from a file scans the whole file, so the table shows no values for larger files. */
 const MAX_FILE_NODES_FOR_VALUES = 2_000;
 
-const { job, spec, sides, differences, isEdited, refresh } = defineProps<{
+const {
+  job,
+  spec,
+  sides,
+  differences,
+  isEdited,
+  refresh,
+  past = undefined,
+} = defineProps<{
   job: TransferJob;
   spec: CompareJobSpec;
   /** The sides in display order. */
@@ -56,6 +64,8 @@ const { job, spec, sides, differences, isEdited, refresh } = defineProps<{
   /** Whether the fields above no longer describe this result, so that a copy could surprise the user. */
   isEdited: boolean;
   refresh: () => Promise<void>;
+  /** Set if `a` is an earlier state of `b`. Its only direction is a restore, to which no marks apply. */
+  past?: { readonly notes: readonly NoteColumn[]; readonly hint: string; readonly allClear: string } | undefined;
 }>();
 const { t, count } = useText();
 const { number } = useFormat();
@@ -71,6 +81,7 @@ const { planning, applying, answer } = useCompareCopy({
   isCurrent: () => !isEdited && loaded.value?.jobId === job.jobId,
   refresh: () => refresh(),
 });
+const idleKind = past === undefined ? 'copy' : 'putBack';
 const checkedRows = computed(() => [...list.selected.value.values()].flat());
 
 const { width } = useElementSize(useTemplateRef<HTMLElement>('filterBar'));
@@ -98,7 +109,9 @@ const filters = computed(() => {
   return [
     option('all', t('activity.categories.all')),
     option('change', t('compare.different')),
-    ...sides.map(({ key, name }) => option(ONLY_ON_SIDE_ACTIONS[key], t('compare.onlyIn', { name }))),
+    ...sides.map(({ key, name, onlyLabel }) =>
+      option(ONLY_ON_SIDE_ACTIONS[key], onlyLabel ?? t('compare.onlyIn', { name })),
+    ),
     ...(getCount('skipped') > 0 || filter.value === 'skipped' ? [option('skipped', t('compare.skipped'))] : []),
   ];
 });
@@ -111,6 +124,7 @@ const hasNoDifference = computed(
     rows.value.length === 0,
 );
 const allClearTitle = computed(() => {
+  if (past !== undefined) return past.allClear;
   if (counts.value.expected > 0) return t('compare.expected.none');
   return t(
     job.counters?.possiblyUsed || job.counters?.unknown ? 'compare.identicalExceptCounters' : 'compare.identical',
@@ -146,6 +160,7 @@ const hint = computed(() => {
   if (!sides.every(isOpen)) return t('compare.connectionClosed');
   if (directions.value.length === 0) return t('compare.fileIsReadOnly');
   if (target.value === null) return t('compare.directionHint');
+  if (past !== undefined && checkedRows.value.length === 0) return past.hint;
   return t(checkedRows.value.length === 0 ? 'compare.selectHint' : 'compare.nothingToWrite');
 });
 
@@ -168,6 +183,7 @@ const notes = computed((): NoteColumn[] => [
     text: (row) => describe(row).text,
     getClass: (row) => describe(row).tone,
   },
+  ...(past?.notes ?? []),
 ]);
 
 function getDiffProps(row: CompareRow) {
@@ -212,6 +228,7 @@ function openZnode(item: TransferZnodeResult, side = listLiveSides(item)[0]): vo
       v-model="showsExpected"
       :label="count('compare.expected.show', counts.expected)"
     />
+    <slot name="filters" />
   </div>
   <ErrorNote v-if="failure" :failure="failure" :title="t('jobs.items.loadFailed')" />
   <LoadingIndicator v-else-if="!loaded" class="placeholder" />
@@ -251,7 +268,7 @@ function openZnode(item: TransferZnodeResult, side = listLiveSides(item)[0]): vo
       </template>
       <template #footer>
         <ReviewFooter
-          :kind="planning.plan.value ? getReviewKind(planning.plan.value.work) : 'copy'"
+          :kind="planning.plan.value ? getReviewKind(planning.plan.value.work) : idleKind"
           :preview="planning.plan.value"
           :root="resolveSidePath(targetSide ?? sides[0], '')"
           :list="list"
@@ -262,7 +279,7 @@ function openZnode(item: TransferZnodeResult, side = listLiveSides(item)[0]): vo
         >
           <template #start>
             <SegmentedSwitch
-              v-if="directions.length > 0"
+              v-if="directions.length > 0 && !past"
               v-model="direction"
               :label="t('compare.direction')"
               :options="directions"
@@ -270,7 +287,7 @@ function openZnode(item: TransferZnodeResult, side = listLiveSides(item)[0]): vo
           </template>
           <template #hint>{{ hint }}</template>
           <template #buttons>
-            <ExpectedMenu :rows="checkedRows" :expected="differences.expected" @changed="list.clear" />
+            <ExpectedMenu v-if="!past" :rows="checkedRows" :expected="differences.expected" @changed="list.clear" />
           </template>
         </ReviewFooter>
       </template>

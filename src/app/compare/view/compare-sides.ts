@@ -20,6 +20,8 @@ export interface ComparisonSide {
   readonly badgeId: string | undefined;
   /** Set if the name is a word such as “Now”. */
   readonly isLabel?: true;
+  /** Describes a znode that only this side has, such as “Deleted”. */
+  readonly onlyLabel?: string;
 }
 
 /** Returns the sides `a` and `b`, with names that always differ if their connections or paths do. */

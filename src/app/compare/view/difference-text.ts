@@ -22,7 +22,7 @@ export const isMutedRow = ({ item, parts, isQuiet, isExpected }: CompareRow): bo
 export function describeDifference(item: TransferZnodeResult, sides: readonly ComparisonSide[]): string {
   const { t } = useText();
   const only = sides.find(({ key }) => ONLY_ON_SIDE_ACTIONS[key] === item.action);
-  if (only !== undefined) return t('compare.onlyIn', { name: only.name });
+  if (only !== undefined) return only.onlyLabel ?? t('compare.onlyIn', { name: only.name });
   const text = useZnodeJobResultFormatter()(item);
   return item.action === 'change'
     ? text.charAt(0).toUpperCase() + text.slice(1)
@@ -32,7 +32,8 @@ export function describeDifference(item: TransferZnodeResult, sides: readonly Co
 function describeSetting(setting: ListedSetting, sides: readonly ComparisonSide[], hidesSecrets: boolean): string {
   const { t } = useText();
   const lacking = sides.find(({ key }) => setting[key] === null);
-  if (lacking !== undefined) return t('compare.missingIn', { name: lacking.name });
+  const onlyLabel = sides.find((side) => side !== lacking)?.onlyLabel;
+  if (lacking !== undefined) return onlyLabel ?? t('compare.missingIn', { name: lacking.name });
   return t(setting.secretDiffers && hidesSecrets ? 'compare.secretDiffers' : 'compare.different');
 }
 

@@ -80,11 +80,13 @@ function clearChangedRows(list: DifferenceRows, next: readonly TransferZnodeResu
 /**
  * @param finishedJobId The ID of the comparison, or null while it runs. The previous rows stay until new ones load.
  * @param resultKey Changes when other subtrees are compared, which clears the rows and the selection.
+ * @param isFolded Hides further rows.
  */
 export function useDifferences(
   finishedJobId: () => string | null,
   resultKey: () => string,
   sides: () => readonly ComparisonSide[],
+  isFolded: (item: TransferZnodeResult) => boolean = () => false,
 ) {
   const jobs = useJobsStore();
   const formats = useCustomFormatsStore();
@@ -100,7 +102,7 @@ export function useDifferences(
     sides,
     expected: () => expected.matcher.value,
     getAction: (item) => getWriteAction(item, target.value),
-    isShown: ({ action }) => DIFFERENCE_FILTERS[filter.value].some((each) => each === action),
+    isShown: (item) => DIFFERENCE_FILTERS[filter.value].some((each) => each === item.action) && !isFolded(item),
   });
   const counts = computed(() => countRows(list.znodes.value.filter(({ item }) => item.action === 'change')));
   const isCut = computed(() => loaded.value?.isCut[filter.value] === true);

@@ -24,7 +24,15 @@ export const NODE_TOOLBAR_COMMANDS: readonly string[] = [
 export const CLIPBOARD_COMMANDS: readonly string[] = ['cutNodes', 'copyNodes', 'pasteNodes'];
 
 /** The everyday commands. In the tree's menu, those of `EDIT_COMMANDS` follow the clipboard's. */
-const MAIN_COMMANDS = ['createChild', 'searchBelow', 'watchNode', 'exportNode', 'renameNode', 'deleteNode'];
+const MAIN_COMMANDS = [
+  'createChild',
+  'searchBelow',
+  'changesSince',
+  'watchNode',
+  'exportNode',
+  'renameNode',
+  'deleteNode',
+];
 export const EDIT_COMMANDS: readonly string[] = ['renameNode', 'deleteNode'];
 
 /** The other commands, by purpose. */

@@ -18,15 +18,15 @@ export type TimelineSourceName = (typeof TIMELINE_SOURCES)[number];
 /** The most bytes of znode data that one reply contains, apart from its last value. */
 export const MAX_TIMELINE_PAGE_BYTES = 16 * 1_024 * 1_024;
 
-const ChangeKindSchema = v.picklist(['create', 'setData', 'setAcl', 'delete']);
-export type ZnodeChangeKind = v.InferOutput<typeof ChangeKindSchema>;
+export const ZnodeChangeKindSchema = v.picklist(['create', 'setData', 'setAcl', 'delete']);
+export type ZnodeChangeKind = v.InferOutput<typeof ZnodeChangeKindSchema>;
 
-const OriginSchema = v.object({
+export const TimelineOriginSchema = v.object({
   kind: v.picklist(['write', 'window', 'watch', 'journal', 'snapshot', 'backup', 'dataDir']),
   /** The name of the snapshot, or the path of the files. */
   name: v.optional(v.string()),
 });
-export type TimelineOrigin = v.InferOutput<typeof OriginSchema>;
+export type TimelineOrigin = v.InferOutput<typeof TimelineOriginSchema>;
 
 /** A missing field is unknown. The hashes are those by which the undo journal recognizes what it wrote. */
 const ContentSchema = v.object({
@@ -40,7 +40,7 @@ export type ZnodeContent = v.InferOutput<typeof ContentSchema>;
 /** The znode as one read or one file showed it. */
 const StateRecord = v.object({
   kind: v.literal('state'),
-  origin: OriginSchema,
+  origin: TimelineOriginSchema,
   stat: v.pick(StatSchema, ['czxid', 'ctime', 'mzxid', 'mtime', 'version', 'aversion', 'ephemeralOwner']),
   ...ContentSchema.entries,
   /** When this computer first saw the state. */
@@ -48,14 +48,14 @@ const StateRecord = v.object({
   /** The znode existed at this zxid, and had no later state. */
   seenAtZxid: v.optional(Int64Schema),
   /** Set if the state is the server's reply to this write of the user. */
-  ownWrite: v.optional(ChangeKindSchema),
+  ownWrite: v.optional(ZnodeChangeKindSchema),
 });
 export type ZnodeStateRecord = v.InferOutput<typeof StateRecord>;
 
 /** The path had no znode at some time after `afterZxid`. */
 const AbsenceRecord = v.object({
   kind: v.literal('absence'),
-  origin: OriginSchema,
+  origin: TimelineOriginSchema,
   afterZxid: Int64Schema,
   seenAtMs: v.number(),
 });
@@ -68,7 +68,7 @@ export type ZnodeDenialRecord = v.InferOutput<typeof DenialRecord>;
 /** A write in the undo journal, which may not have been applied. */
 const WriteRecord = v.object({
   kind: v.literal('write'),
-  change: ChangeKindSchema,
+  change: ZnodeChangeKindSchema,
   czxid: Int64Schema,
   /** The version that the write replaced, which is the ACL version for `setAcl`. */
   replacedVersion: v.number(),
@@ -84,8 +84,8 @@ export type JournalWriteRecord = v.InferOutput<typeof WriteRecord>;
 /** One operation of a logged transaction. The log does not name the czxid of the znode that it changed. */
 const TxnRecord = v.object({
   kind: v.literal('txn'),
-  origin: OriginSchema,
-  change: ChangeKindSchema,
+  origin: TimelineOriginSchema,
+  change: ZnodeChangeKindSchema,
   zxid: Int64Schema,
   /** The position among the transaction's operations on this path. */
   part: CountSchema,
@@ -115,17 +115,17 @@ const RecordSchema = v.variant('kind', [
 export type TimelineRecord = v.InferOutput<typeof RecordSchema>;
 
 /** Says why something is left out. */
-const NoteSchema = v.object({
+export const TimelineNoteSchema = v.object({
   kind: v.picklist(['unproven', 'otherEnsemble', 'noLogs', 'locked', 'failed', 'truncated']),
-  origin: OriginSchema,
+  origin: TimelineOriginSchema,
   detail: v.optional(v.string()),
   detailKeyed: v.optional(KeyedMessageSchema),
 });
-export type TimelineNote = v.InferOutput<typeof NoteSchema>;
+export type TimelineNote = v.InferOutput<typeof TimelineNoteSchema>;
 
 const PageSchema = v.object({
   records: v.array(RecordSchema),
-  notes: v.array(NoteSchema),
+  notes: v.array(TimelineNoteSchema),
   /** Set if the source has changes before this zxid, which the next page returns. */
   continuesBefore: v.optional(Int64Schema),
   /** Whether a backup or a local ensemble's own logs were searched, which will also have the later changes. */

@@ -105,6 +105,7 @@ export const CompareJobSpecSchema = v.object({
   b: TransferSourceOrTarget,
   /** Whether differing sequence counters count as differences. */
   counters: v.optional(v.boolean()),
+  listsStats: v.optional(v.boolean()),
   exclude,
   ...includeFields,
 });
@@ -225,6 +226,8 @@ export const TransferZnodeResult = v.object({
   dataLength: CountSchema,
   warnings: v.optional(v.array(v.picklist(HAZARD_KINDS))),
   review: v.optional(PreviewedWriteSchema),
+  /** Set in a comparison with `listsStats`. */
+  stats: v.optional(v.object({ a: v.nullable(StatSchema), b: v.nullable(StatSchema) })),
   ...valueDetailFields,
 });
 export type TransferZnodeResult = v.InferOutput<typeof TransferZnodeResult>;

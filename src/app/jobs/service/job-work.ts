@@ -200,7 +200,8 @@ export async function toTransferEngineJobSpec(
     }
     case 'compare': {
       const sides = { a: await side(work.a), b: await side(work.b), listsVersions: true } as const;
-      return { kind: 'compare', ...sides, counters: work.counters, compareValues: createRowComparer() };
+      const { counters, listsStats } = work;
+      return { kind: 'compare', ...sides, counters, listsStats, compareValues: createRowComparer() };
     }
     case 'write': {
       const sides = { from: await side(work.from), to: await live(work.connectionId, work.path) };

@@ -10,6 +10,7 @@ import { connectionCommands, connectionEvents } from '../../connections/contract
 import { sharingCommands, sharingEvents } from '../../connections/contract/sharing.ts';
 import type { InferCommandParams, InferCommandResult } from './define.ts';
 import { historyCommands, historyEvents } from '../../history/contract/history.ts';
+import { evidenceCommands } from '../../history/contract/evidence.ts';
 import { timelineCommands, timelineEvents } from '../../history/contract/timeline.ts';
 import { nodeCommands, nodeEvents } from '../../znodes/contract/nodes.ts';
 import { valueWriteCommands } from '../../znodes/contract/value-writes.ts';
@@ -47,6 +48,7 @@ export const APP_COMMANDS = {
   ...exportFileCommands,
   ...historyCommands,
   ...timelineCommands,
+  ...evidenceCommands,
   ...routePromptCommands,
   ...windowCommands,
   ...bookmarkCommands,

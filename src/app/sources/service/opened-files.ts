@@ -18,6 +18,7 @@ import type { ServiceEventEmitFn } from '../../shared/service/context.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import { createRandomId } from '../../shared/service/util/ids.ts';
 import { createExportFileSource, type ExportFileRef } from './file-source.ts';
+import { KeptTree } from './kept-tree.ts';
 import type { ZnodeTreeSource } from '../../shared/service/znodes/node-source.ts';
 import type { HistoricalTree, DisplayedPointInTime, OfflineSourceProvider } from './source-provider.ts';
 
@@ -47,6 +48,7 @@ export interface OpenedDataDirectory extends Required<Pick<FileBackedConnection,
 }
 
 export class OpenFileRegistry {
+  readonly keptTree: KeptTree;
   readonly #ports: Pick<PlatformAdapters, 'transfer' | 'clock' | 'random'>;
   readonly #emit: ServiceEventEmitFn;
   readonly #open = new Map<string, FileBackedConnection>();
@@ -56,6 +58,7 @@ export class OpenFileRegistry {
   constructor(ports: Pick<PlatformAdapters, 'transfer' | 'clock' | 'random'>, emit: ServiceEventEmitFn) {
     this.#ports = ports;
     this.#emit = emit;
+    this.keptTree = new KeptTree(ports.clock);
   }
 
   /**
@@ -142,9 +145,11 @@ export class OpenFileRegistry {
     at: bigint | SessionChangeSelector,
     signal = createCancelSource().signal,
   ): Promise<HistoricalTree> {
-    if (this.#provider === undefined)
-      throw new UsageError('BadDataDirectory', 'this build cannot read data directories');
-    return await this.#provider.readTreeAt(file, at, signal);
+    const provider = this.#provider;
+    if (provider === undefined) throw new UsageError('BadDataDirectory', 'this build cannot read data directories');
+
+    const load = (loading: CancelSignal): Promise<HistoricalTree> => provider.readTreeAt(file, at, loading);
+    return await (this.keptTree.read(file, at, load) ?? load(signal));
   }
 
   /** Finds an open export by name and size. A different size means that the file has changed and must be read again. */

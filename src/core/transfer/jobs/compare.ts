@@ -26,7 +26,7 @@ import { adaptEntriesToTargetStorage } from './write-subtree.ts';
 
 export async function runCompareJob(
   run: TransferJobRun,
-  { a, b, counters = false, compareValues, listsVersions }: Extract<JobSpec, { kind: 'compare' }>,
+  { a, b, counters = false, compareValues, listsVersions, listsStats }: Extract<JobSpec, { kind: 'compare' }>,
 ): Promise<void> {
   const { acl, ephemerals } = run.options;
   const options = { data: true, acl, ephemerals, needsRoot: true };
@@ -90,6 +90,7 @@ export async function runCompareJob(
       let item = compared && compareCounters(run, pair, compared, counterRules);
       if (listsVersions && item && item.action !== 'same')
         item = { ...item, versions: listZnodeVersions(asNodeRecord(pair.a), asNodeRecord(pair.b)) };
+      if (listsStats && item && item.action !== 'same') item = { ...item, stats: listStats(pair) };
 
       if (item === null) run.report.count('leave', 'below');
       else run.report.add(item, item.action === 'leave');
@@ -105,6 +106,11 @@ export async function runCompareJob(
 function getOriginalRoot(side: SubtreeRef, { file }: OpenedSubtree): string {
   return side.kind === 'live' ? side.path : toAbsolutePath(file?.metadata.root ?? '/', side.below);
 }
+
+const listStats = ({ a, b }: ZnodeEntryPair) => ({
+  a: asNodeRecord(a)?.stat ?? null,
+  b: asNodeRecord(b)?.stat ?? null,
+});
 
 const hasDifferentData = ({ action, differences }: JobNodeResult): boolean =>
   action === 'create' || action === 'remove' || differences.includes('data');

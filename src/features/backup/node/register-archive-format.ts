@@ -11,6 +11,8 @@ export function setArchiveIdentityFile(archive: string, identityFile: string): v
   identityFiles.set(resolve(archive), identityFile);
 }
 
+export const getArchiveIdentityFile = (archive: string): string | undefined => identityFiles.get(resolve(archive));
+
 /** Recognises an archive by its layout, so that a damaged or missing manifest is reported as such. */
 export async function hasArchiveLayout(path: string): Promise<boolean> {
   return (await readdir(join(path, 'data')).catch(() => [])).some((name) => /^\d{10}$/.test(name));

@@ -47,6 +47,7 @@ const createBackupPlatform = ({
     const nowMs = Date.now();
     return describeArchive(state, isRunActive(state.status, nowMs), nowMs);
   },
+  findEvidence: async (archive, query) => (await import('./find-evidence.ts')).findArchiveEvidence(archive, query),
   async unlock(archive, identityFile) {
     await (await import('./archive-file-set.ts')).checkIdentityFile(archive, identityFile);
     setArchiveIdentityFile(archive, identityFile);

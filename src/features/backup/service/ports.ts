@@ -3,6 +3,7 @@
 import type { CommandResult } from '#app/shared/contract/contract.ts';
 import type { RoutePrompter, RouteSettings } from '#app/shared/service/ports.ts';
 import type { AuthCredentials } from '#app/connections/service/profiles/credentials.ts';
+import type { EvidenceOffer, EvidenceQuery } from '#app/history/service/evidence-source.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type {
   ArchiveOverview,
@@ -64,6 +65,7 @@ export interface BackupPlatform {
   /** Writes a private key to a new file outside the archive, and returns its public key. */
   generateKey(identityFile: string, archive: string): Promise<string>;
   describe(archive: string): Promise<ArchiveOverview | null>;
+  findEvidence(archive: string, query: EvidenceQuery): Promise<EvidenceOffer>;
   unlock(archive: string, identityFile: string): Promise<void>;
   /** Runs a call in a process that ends with the app. The promise settles only after that process has exited. */
   runWorker<Name extends keyof BackupWorkerCalls>(

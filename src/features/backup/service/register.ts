@@ -17,6 +17,7 @@ export function createBackupFeature(platform: BackupPlatform | undefined): Backe
       const { tasks } = service;
       app.registry.provide(BACKUP_SERVICE_KEY, service);
       app.hooks.findBackupArchive = (profileId) => service.getArchivePath(profileId);
+      app.evidenceSources.push({ find: (query) => service.findEvidence(query) });
       const logFailure = (error: unknown): void => app.ports.logger.log('warn', getErrorMessage(error));
       service.resume().catch(logFailure);
       app.profiles.changed.on(({ before, now }) => {

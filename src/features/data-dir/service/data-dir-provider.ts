@@ -110,7 +110,9 @@ export class DataDirSourceProvider implements OfflineSourceProvider {
 
   async #readPastTree(file: string, at: bigint | SessionChangeSelector, signal: CancelSignal): Promise<ReplayedTree> {
     const [, open] = this.#dataDirAt(file) ?? [];
-    if (open !== undefined) return (await open.borrowTree(at, { signal })).past;
+    // A server or a backup may have added the zxid since the directory was opened.
+    const isNewer = typeof at === 'bigint' && at > (open?.newestZxid ?? 0n);
+    if (open !== undefined && !isNewer) return (await open.borrowTree(at, { signal })).past;
     const files = await this.dataDisk.open(file, signal);
     return (
       await loadHistoricalTreeForJob(await DataDir.open(files, signal), at, { signal }).finally(() => files.close())

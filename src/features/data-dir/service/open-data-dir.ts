@@ -26,8 +26,8 @@ export class OpenedDataDir {
   readonly dir: DataDir;
   readonly sessions: PastSessionResolver;
   readonly openedMs: number;
-  /** The zxid of the latest tree that the files can reproduce. */
-  readonly #newestZxid: bigint;
+  /** The zxid of the latest tree that the files could reproduce when they were opened. */
+  readonly newestZxid: bigint;
   #shown: ReplayedTree;
   /** The signals of the jobs that have borrowed the shown tree. A job reads the tree until its signal is cancelled. */
   #borrowers: CancelSignal[] = [];
@@ -41,7 +41,7 @@ export class OpenedDataDir {
   constructor(dir: DataDir, latest: ReplayedTree, sessions: PastSessionResolver, openedMs: number) {
     this.dir = dir;
     this.#shown = latest;
-    this.#newestZxid = latest.zxid;
+    this.newestZxid = latest.zxid;
     this.sessions = sessions;
     this.openedMs = openedMs;
   }
@@ -135,7 +135,7 @@ export class OpenedDataDir {
   }
 
   async #resolveZxid(target: PointInTimeRequest, readOptions: DataDirReadOptions): Promise<bigint | null> {
-    if (target.to === 'newest') return this.#newestZxid;
+    if (target.to === 'newest') return this.newestZxid;
     if (target.to === 'zxid') return target.zxid;
     if (target.to === 'time') return findZxidAtTime(this.dir, target.atMs, readOptions);
     const { back, path } = target;

@@ -6,6 +6,7 @@ import { SESSION_HISTORY_KEY } from '../../sessions/service/session-history.ts';
 import type { DataDirFileSystem } from '../core/ports.ts';
 import { createDataDirHandlers } from './data-dir-handlers.ts';
 import { DataDirSourceProvider } from './data-dir-provider.ts';
+import { createLogEvidenceSource } from './evidence-source.ts';
 import { createOwnLogsFinder } from './own-logs.ts';
 import { LogTimelineSource } from './timeline-source.ts';
 
@@ -29,6 +30,7 @@ export function createDataDirFeature(dataDisk: DataDirFileSystem | undefined): B
           sessions: ports.sessionHistory,
         });
         app.timelineSources.set('logs', (query) => logs.read(query));
+        app.evidenceSources.push(createLogEvidenceSource(logs));
       }
       return createDataDirHandlers({
         ...app,

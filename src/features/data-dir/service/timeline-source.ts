@@ -32,7 +32,7 @@ export interface LogTimelineDeps {
   readonly sessions: Pick<SessionHistory, 'findAnywhere'>;
 }
 
-interface DirQuery extends TimelineQuery {
+export interface DirQuery extends TimelineQuery {
   readonly dir: DataDir;
   readonly origin: TimelineOrigin;
   /** Whether the files are known to be those of the connection's server, so that they need no other proof. */
@@ -42,7 +42,7 @@ interface DirQuery extends TimelineQuery {
 }
 
 const minZxid = (a: bigint, b: bigint): bigint => (a < b ? a : b);
-const toServerPath = ({ connection }: TimelineQuery, path: string): string =>
+export const toServerPath = ({ connection }: TimelineQuery, path: string): string =>
   connection.client.chroot + (path === '/' ? '' : path) || '/';
 const toNotePage = (note: TimelineNote): TimelinePage => ({ records: [], notes: [note] });
 
@@ -63,35 +63,44 @@ export class LogTimelineSource {
     this.#deps = deps;
   }
 
-  async read(query: TimelineQuery): Promise<TimelinePage> {
+  /** Calls `search` for the connection's backup and own logs, which keep growing, and for the other open directories. */
+  async searchDirs<T>(query: TimelineQuery, search: (query: DirQuery) => Promise<T>, fail: (note: TimelineNote) => T) {
     const { connection, path, signal } = query;
     const { dataDisk, listOpenDirs, findArchive, findOwnLogs } = this.#deps;
     const states = connection.subscriptions.observed.list(path).filter((record) => record.kind === 'state');
     const archive = await findArchive(connection.profile.id);
     const ownLogs = await findOwnLogs(connection, signal);
-    const pages: TimelinePage[] = [];
-    const search = async (origin: TimelineOrigin, open: () => Promise<DataDir>, isOwned: boolean): Promise<void> => {
+    const visit = async (origin: TimelineOrigin, open: () => Promise<DataDir>, isOwned: boolean): Promise<T> => {
       let dir: DataDir | undefined;
       try {
         dir = await open();
-        pages.push(await this.#search({ ...query, dir, origin, states, isOwn: origin.name === ownLogs }));
+        return await search({ ...query, dir, origin, states, isOwn: origin.name === ownLogs });
       } catch (error) {
         if (!(error instanceof UsageError)) throw error;
         const kind = error.code === 'SecretsMissing' ? 'locked' : 'failed';
-        pages.push(toNotePage({ kind, origin, ...toTextFields('detail', getErrorText(error)) }));
+        return fail({ kind, origin, ...toTextFields('detail', getErrorText(error)) });
       } finally {
         if (isOwned) await dir?.files.close();
       }
     };
+
     // These are opened again for each search, because a continuous backup and a server keep adding to them.
     const reopen = (name: string) => async (): Promise<DataDir> =>
       DataDir.open(await dataDisk.open(name, signal), signal);
-    if (archive !== null) await search({ kind: 'backup', name: archive }, reopen(archive), true);
-    if (ownLogs !== null) await search({ kind: 'dataDir', name: ownLogs }, reopen(ownLogs), true);
-    const hasBackup = pages.some(({ notes }) => notes.length === 0);
+    const growing: T[] = [];
+    if (archive !== null) growing.push(await visit({ kind: 'backup', name: archive }, reopen(archive), true));
+    if (ownLogs !== null) growing.push(await visit({ kind: 'dataDir', name: ownLogs }, reopen(ownLogs), true));
+
+    const all = [...growing];
     for (const dir of listOpenDirs())
       if (dir.files.path !== archive && dir.files.path !== ownLogs)
-        await search({ kind: 'dataDir', name: dir.files.path }, () => Promise.resolve(dir), false);
+        all.push(await visit({ kind: 'dataDir', name: dir.files.path }, () => Promise.resolve(dir), false));
+    return { growing, all };
+  }
+
+  async read(query: TimelineQuery): Promise<TimelinePage> {
+    const { growing, all: pages } = await this.searchDirs(query, (each) => this.#search(each), toNotePage);
+    const hasBackup = growing.some(({ notes }) => notes.length === 0);
     const ends = pages.flatMap(({ continuesBefore }) => continuesBefore ?? []);
     return {
       records: pages.flatMap(({ records }) => records),
@@ -108,7 +117,7 @@ export class LogTimelineSource {
 
     // A new session has no zxid before its first reply.
     const liveZxid = states.map(({ stat }) => stat.mzxid).reduce(maxZxid, connection.client.lastZxid);
-    const problem = await this.#findEvidenceProblem(query, all, liveZxid);
+    const problem = await this.findEvidenceProblem(query, all, liveZxid);
     if (problem !== null) return toNotePage({ kind: problem, origin });
 
     // The logs can end with proposals that the ensemble has not committed.
@@ -133,7 +142,8 @@ export class LogTimelineSource {
     return { ...page, records: [...page.records, ...bases, ...coverage], notes: [] };
   }
 
-  async #findEvidenceProblem(query: DirQuery, coverage: readonly LogCoverageRecord[], liveZxid: bigint) {
+  /** Returns why the logs cannot be taken for those of the connection's ensemble, or null if they can. */
+  async findEvidenceProblem(query: DirQuery, coverage: readonly LogCoverageRecord[], liveZxid: bigint) {
     const { connection, dir, states, signal } = query;
     if (dir.suspectLogs.length > 0 || liveZxid === 0n) return 'unproven';
 
@@ -189,9 +199,13 @@ export class LogTimelineSource {
     return paths.map((path) => found?.get(path));
   }
 
+  async describeClient(session: bigint): Promise<string | null> {
+    const seen = await this.#deps.sessions.findAnywhere(session);
+    return seen && (seen.who === null ? seen.address : `${seen.who} (${seen.address})`);
+  }
+
   async #identifyClient({ connection }: TimelineQuery, txn: LoggedChangeRecord): Promise<void> {
-    const seen = await this.#deps.sessions.findAnywhere(txn.session);
-    txn.client = seen && (seen.who === null ? seen.address : `${seen.who} (${seen.address})`);
+    txn.client = await this.describeClient(txn.session);
     txn.isOwnSession = txn.session !== 0n && txn.session === connection.client.sessionId;
   }
 }

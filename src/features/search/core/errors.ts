@@ -15,5 +15,6 @@ export const searchErrors = defineMessages('search', {
   patternTooSlow:
     'a view-only search may spend {seconds} s on matching patterns. Simplify the pattern, or search a smaller subtree with "below"',
   searchTitle: 'search: {filter}',
+  changesTitle: 'changes: {path}',
   measureTitle: 'size analysis: {path}',
 });

@@ -7,7 +7,7 @@ import { prefixMessage, type MessageText } from '#core/base/keyed-message.ts';
 import { searchErrors } from '../core/errors.ts';
 import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import type { CommandParams } from '#app/shared/contract/contract.ts';
-import { MAX_SEARCH_HITS, type SearchHit } from '../contract.ts';
+import { MAX_SEARCH_HITS, type searchCommands, type SearchHit } from '../contract.ts';
 import { createEmptyScanCounts } from '#app/sources/contract/scan.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -28,6 +28,7 @@ import { openLiveScanSource, type ScanContext } from '#app/shared/service/znodes
 import { getFilterRootPath } from '#core/filter/matcher.ts';
 import { FilterPreviewCollector } from '#core/filter/preview.ts';
 import { findSessionIdsForFilteredHosts } from './host-sessions.ts';
+import { listLiveChanges } from './live-changes.ts';
 import { measureSpaceUsage } from './measure-space.ts';
 import { createScanProgressSender } from './progress-sender.ts';
 import { restrictToViewer, VIEWER_MATCHING_LIMIT } from './viewer-scan.ts';
@@ -60,69 +61,73 @@ export class TreeScanService {
     this.#deps = deps;
   }
 
-  readonly handlers: CommandHandlersFor<'search.control' | 'search.getRoundTripMs' | 'search.run' | 'search.measure'> =
-    {
-      'search.getRoundTripMs': ({ connectionId }) =>
-        this.#deps.connections.find(connectionId)?.client.scheduler.latencyMs ?? null,
-      'search.control': ({ scanId, paused, nodesPerSecondMax }) => {
-        const task = this.#deps.tasks.find(SCANS, scanId);
-        const control = task?.controller;
-        task?.setPaused(paused);
-        control?.setNodesPerSecondMax(nodesPerSecondMax);
-        if (paused) control?.pause();
-        else control?.resume();
-        return null;
-      },
-      'search.run': (params, { signal }) => {
-        const {
-          ports: { clock },
-          connections,
-          askServer,
-          askAdmin,
-        } = this.#deps;
-        const { filter, problem } = parseFilter(params.filter);
-        if (filter === null)
-          throw new UsageError(
-            'InvalidParams',
-            prefixMessage(searchErrors.invalidFilter({ position: problem.start + 1 }), problem.message),
-          );
-        const connection = connections.find(params.connectionId);
-        return this.#runScan(
-          params,
-          searchErrors.searchTitle({ filter: params.filter }),
-          signal,
-          async (context, onHit) => {
-            const owners = await findSessionIdsForFilteredHosts(
-              filter,
-              connection === undefined ? null : createServerQueryDeps(connection, askServer, clock, askAdmin),
-              signal,
-            );
-            const time = { nowMs: clock.wallMs(), zoneMinutes: params.zoneMinutes };
-            const collector =
-              params.withPreview === true
-                ? new FilterPreviewCollector(params.filter, getFilterRootPath(filter), time)
-                : undefined;
-            const paths = params.withPaths === true ? new PathPacker() : undefined;
-            await findMatchingNodes(context, filter, { ...time, ...owners }, onHit, {
-              preview: collector,
-              paths,
-              findSecrets: findMaskedSpans,
-            });
-            return {
-              ...context.counts,
-              ...(collector && { filterPreview: collector.preview }),
-              ...(paths && { paths: paths.result }),
-            };
-          },
+  readonly handlers: CommandHandlersFor<keyof typeof searchCommands> = {
+    'search.getRoundTripMs': ({ connectionId }) =>
+      this.#deps.connections.find(connectionId)?.client.scheduler.latencyMs ?? null,
+    'search.control': ({ scanId, paused, nodesPerSecondMax }) => {
+      const task = this.#deps.tasks.find(SCANS, scanId);
+      const control = task?.controller;
+      task?.setPaused(paused);
+      control?.setNodesPerSecondMax(nodesPerSecondMax);
+      if (paused) control?.pause();
+      else control?.resume();
+      return null;
+    },
+    'search.run': (params, { signal }) => {
+      const {
+        ports: { clock },
+        connections,
+        askServer,
+        askAdmin,
+      } = this.#deps;
+      const { filter, problem } = parseFilter(params.filter);
+      if (filter === null)
+        throw new UsageError(
+          'InvalidParams',
+          prefixMessage(searchErrors.invalidFilter({ position: problem.start + 1 }), problem.message),
         );
-      },
-      'search.measure': (params, { signal }) =>
-        this.#runScan(params, searchErrors.measureTitle({ path: params.path }), signal, (context) =>
-          params.sample
-            ? estimateSpaceUsage(context, params.path, this.#deps.ports.random)
-            : measureSpaceUsage(context, params.path),
-        ),
-    };
+      const connection = connections.find(params.connectionId);
+      return this.#runScan(
+        params,
+        searchErrors.searchTitle({ filter: params.filter }),
+        signal,
+        async (context, onHit) => {
+          const owners = await findSessionIdsForFilteredHosts(
+            filter,
+            connection === undefined ? null : createServerQueryDeps(connection, askServer, clock, askAdmin),
+            signal,
+          );
+          const time = { nowMs: clock.wallMs(), zoneMinutes: params.zoneMinutes };
+          const collector =
+            params.withPreview === true
+              ? new FilterPreviewCollector(params.filter, getFilterRootPath(filter), time)
+              : undefined;
+          const paths = params.withPaths === true ? new PathPacker() : undefined;
+          await findMatchingNodes(context, filter, { ...time, ...owners }, onHit, {
+            preview: collector,
+            paths,
+            findSecrets: findMaskedSpans,
+          });
+          return {
+            ...context.counts,
+            ...(collector && { filterPreview: collector.preview }),
+            ...(paths && { paths: paths.result }),
+          };
+        },
+      );
+    },
+    'search.listChanges': (params, { signal }) =>
+      this.#runScan(params, searchErrors.changesTitle({ path: params.path }), signal, async (context) => ({
+        changes: await listLiveChanges(context, params.path, params.sinceMs),
+        counts: context.counts,
+      })),
+    'search.measure': (params, { signal }) =>
+      this.#runScan(params, searchErrors.measureTitle({ path: params.path }), signal, (context) =>
+        params.sample
+          ? estimateSpaceUsage(context, params.path, this.#deps.ports.random)
+          : measureSpaceUsage(context, params.path),
+      ),
+  };
 
   async #runScan<T>(
     request: ScanRequest,

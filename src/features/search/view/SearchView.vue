@@ -5,6 +5,8 @@
  */
 import { Download, Ellipsis, Replace, Trash2 } from '@lucide/vue';
 import { computed, onActivated, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { openChanges } from '#app/compare/view/changes/open-changes.ts';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { HistoryOperation } from '#app/history/contract/history.ts';
 import type { SearchHit } from '../contract.ts';
 import { isNameOnlyFilter, filterNeedsZnodeData, listFieldConditions } from '#core/filter/filter.ts';
@@ -101,6 +103,11 @@ const cost = computed<{ root: string; values: boolean }>((before) => {
     : { root: getFilterRootPath(filter), values: filterNeedsZnodeData(filter) };
 });
 const executedFilter = computed(() => parseFilter(search.ran).filter);
+const isLive = computed(() => useConnectionsStore().byId.get(connectionId)?.source === undefined);
+const searchedRoot = computed(() => (executedFilter.value === null ? '/' : getFilterRootPath(executedFilter.value)));
+const findsRecentChanges = computed(
+  () => isLive.value && search.filterPreview?.times.some(({ field, before }) => field === 'mtime' && !before) === true,
+);
 const byName = computed(() => executedFilter.value !== null && isNameOnlyFilter(executedFilter.value));
 const byValue = computed(() => executedFilter.value !== null && filterNeedsZnodeData(executedFilter.value));
 /** The custom formats that apply to some paths of this connection. A search never runs their commands. */
@@ -313,6 +320,14 @@ watch(
           <FindingRow severity="warning" :title="search.nearMiss.text" :text="t('search.nearMiss')">
             <FilterMessage :message="search.nearMiss" />
           </FindingRow>
+        </ul>
+        <ul v-if="findsRecentChanges">
+          <FindingRow
+            severity="info"
+            :title="t('search.missesChanges')"
+            :repair="t('compare.changesSince')"
+            @repair="openChanges(connectionId, searchedRoot)"
+          />
         </ul>
         <ul v-if="rawFormatNames">
           <FindingRow

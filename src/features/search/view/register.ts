@@ -2,6 +2,7 @@
 
 import { ChartPie, Search } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
+import { liveChangesSlot } from '#app/compare/view/changes/open-changes.ts';
 import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
 import { registerNodeCommand } from '#app/shared/view/base/commands.ts';
 import { registerView } from '#app/shared/view/base/views.ts';
@@ -99,6 +100,11 @@ registerNodeCommand('spaceBelow', {
 
 treeFilterSlot.add(
   defineAsyncComponent(() => import('./TreeSearchBar.vue')),
+  { isForAll: true },
+);
+
+liveChangesSlot.add(
+  defineAsyncComponent(() => import('./LiveChanges.vue')),
   { isForAll: true },
 );
 

@@ -1,6 +1,7 @@
 import { defineFeature, type BackendFeature } from '#app/backend/service/feature.ts';
 import { getErrorMessage } from '#core/base/error-info.ts';
 import { snapshotCommands, snapshotEvents } from '../contract.ts';
+import { createSnapshotEvidenceSource } from './evidence-source.ts';
 import { SnapshotService, type SnapshotFolder } from './snapshot-service.ts';
 import { createSnapshotTimelineSource } from './timeline-source.ts';
 
@@ -14,6 +15,7 @@ export function createSnapshotsFeature(folder: SnapshotFolder): BackendFeature {
         'snapshots',
         createSnapshotTimelineSource(app.ports.transfer, () => service.list()),
       );
+      app.evidenceSources.push(createSnapshotEvidenceSource(service));
       app.events.on(({ name, payload }) => {
         const isExportEnd = name === 'jobs.changed' && payload.work.kind === 'export' && payload.endedAtMs !== null;
         if (isExportEnd || name === 'jobs.forgotten')

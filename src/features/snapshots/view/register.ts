@@ -2,6 +2,7 @@
 
 import { Camera, RotateCcw, History } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
+import { storedSideProviders } from '#app/compare/view/extensions.ts';
 import { reviewNoticeSlot, reviewSourceSlot, type ReviewSlotProps } from '#app/compare/view/review/extensions.ts';
 import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
 import { registerNodeCommand } from '#app/shared/view/base/commands.ts';
@@ -63,6 +64,7 @@ writeGuards.add((connectionId, scope, signal) => {
     waitForSnapshots(connectionId, scope, running, signal),
   );
 });
+storedSideProviders.add(async (connectionId, path) => (await loadActions()).listSides(connectionId, path));
 znodeHistorySlot.add(defineAsyncComponent(() => import('./ZnodeSnapshots.vue')));
 backupSectionSlot.add(defineAsyncComponent(() => import('./AllSnapshots.vue')));
 reviewSourceSlot.add(

@@ -36,10 +36,22 @@ function restore(snapshot: SubtreeSnapshot, connectionId: string, path?: string)
   useReviewsStore().open({ work: buildRestoreJob(snapshot, below, to) });
 }
 
-async function restoreNewest(connectionId: string, path: string): Promise<void> {
+/** Lists the connection's own snapshots that have a path, newest first. */
+async function listCovering(connectionId: string, path: string): Promise<SubtreeSnapshot[]> {
   const store = useSnapshotsStore();
   const [ids] = await Promise.all([store.listOwnIds(connectionId), store.reload()]);
-  const newest = store.all.find((snapshot) => ids.has(snapshot.id) && canRestoreAt(snapshot, path));
+  return store.all.filter((snapshot) => ids.has(snapshot.id) && canRestoreAt(snapshot, path));
+}
+
+async function listSides(connectionId: string, path: string) {
+  return (await listCovering(connectionId, path)).map((snapshot) => {
+    const side = toSnapshotSide(snapshot, toRelativePath(snapshot.path, path));
+    return { id: snapshot.id, label: side.snapshot, side };
+  });
+}
+
+async function restoreNewest(connectionId: string, path: string): Promise<void> {
+  const [newest] = await listCovering(connectionId, path);
   if (newest !== undefined) restore(newest, connectionId, path);
   else useToastsStore().show(useText().t('snapshots.noneCovers', { path }), 'info', undefined, connectionId);
 }
@@ -139,6 +151,7 @@ export function useSnapshotActions() {
   return {
     restore,
     showList,
+    listSides,
     take: guard(take, t('snapshots.takeFailed')),
     restoreNewest: guard(restoreNewest, t('snapshots.listFailed')),
     compare: guard(compare),

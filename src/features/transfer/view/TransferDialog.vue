@@ -16,6 +16,7 @@ import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import { useDialogsStore, type TransferFormValues } from '#app/shared/view/stores/dialogs.ts';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import { useDefaultTransferDestination } from './use-default-transfer-destination.ts';
+import ComparedSideSelect from './ComparedSideSelect.vue';
 import TransferFormFields from './TransferFormFields.vue';
 import ConnectionBadge from '#app/connections/view/ConnectionBadge.vue';
 import { parseJobRateLimit } from '#app/jobs/view/read-rate.ts';
@@ -127,6 +128,7 @@ if (kind === 'export') {
     <p v-if="kind !== 'import'" class="hstack break-anywhere">
       <ConnectionBadge :connection-id="connectionId" /><NodeName :path="path" full />
     </p>
+    <ComparedSideSelect v-if="kind === 'compare'" v-model="form.against" :connection-id="connectionId" :path="path" />
     <TransferFormFields
       v-model="form"
       :kind="kind"

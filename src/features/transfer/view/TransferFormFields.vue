@@ -160,12 +160,6 @@ watch([fileToRead, () => form.value.config?.format], ([file, format], [previousF
 
 <template>
   <div class="stack gap-3">
-    <Select
-      v-if="kind === 'compare'"
-      v-model="form.against"
-      :label="t('transferForm.against')"
-      :options="(['live', 'file'] as const).map((value) => ({ value, label: t(`transferForm.sides.${value}`) }))"
-    />
     <FilePickerField
       v-if="kind === 'export' || readsFile"
       v-model="form.file"

@@ -1,5 +1,6 @@
 /** Defines the form of the transfer dialog, and converts it to a job specification. */
 
+import type { StoredComparisonSide } from '#app/compare/view/extensions.ts';
 import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
 import { isInSubtree, joinPath, getZnodeName, describeInvalidPath } from '#core/model/znode-path.ts';
 import { CONFIG_FORMATS, isConfigFormat, type ConfigFileChoice } from '#core/model/config-formats.ts';
@@ -18,7 +19,7 @@ export interface TransferForm {
   otherId: string;
   /** The path on the second connection (`otherId`). It is not trimmed, because a znode name can end with whitespace. */
   otherPath: string;
-  against: 'live' | 'file';
+  against: 'live' | 'file' | StoredComparisonSide;
   format: (typeof EXPORT_FORMATS)[number];
   /** Set if the file to read is a configuration file. */
   config: ConfigFileChoice | undefined;
@@ -255,6 +256,7 @@ export function buildTransferJobSpec(
       return isOtherValid ? { kind: 'move', from: live, ...write, ...selection } : null;
     }
     case 'compare': {
+      if (typeof form.against === 'object') return { kind: 'compare', a: { ...form.against.side }, b: live, ...scope };
       if (form.against === 'file') return file === '' ? null : { kind: 'compare', a: live, b: fileSide, ...scope };
       return isOtherValid ? { kind: 'compare', a: live, b: { kind: 'live', ...other }, ...scope } : null;
     }

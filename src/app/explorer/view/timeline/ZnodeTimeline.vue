@@ -3,6 +3,7 @@
 import { History as HistoryIcon } from '@lucide/vue';
 import { refDebounced } from '@vueuse/core';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { openChanges } from '#app/compare/view/changes/open-changes.ts';
 import type { ChangeRow, TimelineRow } from '#app/history/core/merge-timeline.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
@@ -69,6 +70,7 @@ const rowAt = (at: number): TimelineRow => rows.value[at] as TimelineRow;
 const mode = computed(() => getMaskingMode(connectionId, path));
 const restoring = shallowRef<RestorableValue | null>(null);
 
+const isParent = computed(() => (currentStat.value?.numChildren ?? 0) > 0 || (currentStat.value?.cversion ?? 0) > 0);
 const isWatched = computed(() =>
   watches
     .of(connectionId)
@@ -127,6 +129,9 @@ function restore(row: TimelineRow | undefined): void {
 
 <template>
   <div class="timeline">
+    <NoticeBar v-if="isParent" :text="t('timeline.onlyOwn')">
+      <Button size="small" @click="openChanges(connectionId, path)">{{ t('compare.changesSince') }}</Button>
+    </NoticeBar>
     <SlotOutlet :of="znodeHistorySlot" :props="{ connectionId, path }" />
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('history.failed')" />
     <NoticeBar v-for="(note, at) in notes" :key="at" severity="warning" :text="describeNote(note)">

@@ -1,6 +1,8 @@
 /** Messages for the Compare view. */
 
 export const compareMessages = {
+  changesSince: 'Changes since…',
+  changesTitle: 'Changes in {name}',
   notRun: 'Not compared yet',
   start: 'Select two subtrees, then click Compare',
   refresh: 'Refresh',

@@ -64,6 +64,7 @@ const COMPARE_RULES: FieldRules<JobSpec<'compare'>> = {
   a: FORMATTED,
   b: FORMATTED,
   counters: MUST_BE_OFF,
+  listsStats: IRRELEVANT,
   exclude: MUST_BE_UNSET,
 };
 

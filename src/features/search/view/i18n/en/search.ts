@@ -117,6 +117,7 @@ export const searchMessages = {
   more: 'Only the first {n} {n|result is|results are} shown',
   moreText: 'Narrow the filter, or run zooscope find to print all results.',
   outdated: 'You have changed znodes since this search',
+  missesChanges: 'A search cannot find deletions and ACL changes',
   rawBytes: 'The search used the raw bytes of values in a custom format',
   rawBytesText: 'Text that only {names} can decode is not found.',
   outdatedText: 'The results may be out of date.',

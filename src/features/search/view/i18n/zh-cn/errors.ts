@@ -15,6 +15,7 @@ export const searchErrorTranslations: BackendTranslations<typeof searchErrors> =
     tooManyScans: '已有 {limit} 个搜索或空间分析正在运行。请停止一个后重试',
     patternTooSlow: '通过只读链接搜索时，模式匹配最多可用 {seconds} 秒。请简化模式，或用“below”缩小搜索范围',
     searchTitle: '搜索：{filter}',
+    changesTitle: '变更：{path}',
     measureTitle: '空间分析：{path}',
   },
 };

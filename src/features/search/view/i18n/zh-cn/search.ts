@@ -114,6 +114,7 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   more: '仅显示前 {n} 条结果',
   moreText: '请缩小筛选范围，或用 zooscope find 输出全部结果。',
   outdated: '您在本次搜索之后修改过节点',
+  missesChanges: '搜索无法找到删除和 ACL 变更',
   rawBytes: '对于自定义格式的数据，搜索使用的是原始字节',
   rawBytesText: '需要用 {names} 解码才能看到的文本不会被找到。',
   outdatedText: '搜索结果可能已过时。',

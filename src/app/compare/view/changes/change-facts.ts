@@ -1,0 +1,52 @@
+/** Derives when a znode changed, and whether the user changed it, from its stats then and now. */
+
+import type { LoggedZnode, OwnWrite } from '#app/history/contract/evidence.ts';
+import type { TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
+import type { Stat } from '#core/model/stat.ts';
+
+type Versions = Pick<Stat, 'czxid' | 'version' | 'aversion'>;
+type Difference = Pick<TransferZnodeResult, 'action' | 'differences' | 'stats'>;
+
+/** Each write between two states has raised one version, so the journal can account for them one by one. */
+export function matchOwnWrites(before: Versions | null, now: Versions | null, writes: readonly OwnWrite[] = []) {
+  const isSameZnode = before !== null && before.czxid === now?.czxid;
+  const base = isSameZnode ? before : { version: 0, aversion: 0 };
+
+  function isBetween({ change, czxid, replacedVersion }: OwnWrite): boolean {
+    if (change === 'delete') return !isSameZnode && czxid === before?.czxid;
+    if (czxid !== now?.czxid) return false;
+    if (change === 'create') return !isSameZnode;
+
+    const field = change === 'setAcl' ? 'aversion' : 'version';
+    return base[field] <= replacedVersion && replacedVersion < now[field];
+  }
+
+  const own = writes.filter(isBetween);
+  const ownCount = new Set(own.map(({ change, replacedVersion }) => `${change} ${replacedVersion}`)).size;
+  const deletionsAndCreations = isSameZnode ? 0 : [before, now].filter((each) => each !== null).length;
+  const updates = now === null ? 0 : now.version - base.version + now.aversion - base.aversion;
+  return { own, isAllOwn: ownCount > 0 && ownCount === deletionsAndCreations + updates };
+}
+
+/** Returns the time of the value's last change, if the value is what differs. */
+export function getModifiedMs({ action, differences, stats }: Difference): number | null {
+  const isModified = action === 'create' || differences.includes('data');
+  return isModified && stats?.b ? Number(stats.b.mtime) : null;
+}
+
+/** Whether a difference certainly arose before a time. A deletion and an ACL change have no time. */
+export function isEarlierChange(item: Difference, sinceMs: number): boolean {
+  const hasAclChange = item.action === 'create' ? item.stats?.b?.aversion !== 0 : item.differences.includes('acl');
+  return !hasAclChange && (getModifiedMs(item) ?? Infinity) < sinceMs;
+}
+
+/** Returns the time of the last known change, or null if none has a time. */
+export function findChangeTime(
+  item: Difference,
+  own: readonly OwnWrite[],
+  logged: LoggedZnode | undefined,
+): number | null {
+  const serverTimes = [getModifiedMs(item), logged?.latest.at(-1)?.atMs ?? null].filter((each) => each !== null);
+  const times = serverTimes.length > 0 ? serverTimes : own.map(({ atMs }) => atMs);
+  return times.length === 0 ? null : times.reduce((a, b) => Math.max(a, b));
+}

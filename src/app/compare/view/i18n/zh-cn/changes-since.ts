@@ -1,0 +1,67 @@
+/** Messages for the changes of a subtree since a time. */
+
+import type { TranslationOf } from '#app/shared/view/i18n/message-types.ts';
+import type { changesSinceMessages as en } from '../en/changes-since.ts';
+
+export const changesSinceMessages: TranslationOf<typeof en> = {
+  title: '{path} 的变更',
+  since: '起始时间',
+  presets: { '10min': '10 分钟', '1h': '最近 1 小时', yesterday: '昨天以来', '7d': '7 天' },
+  otherTime: '其他时间',
+  timeExample: '起始时间，如 14:05、3h',
+  timeProblems: {
+    invalid: '请输入时间，例如“14:05”、“yesterday 18:00”、“2026-01-31”或“3h”。',
+    future: '该时间在未来。如果只输入了时刻，请加上“yesterday”或日期。',
+  },
+  finding: '正在查找日志、备份和快照',
+  failed: '无法列出变更',
+  authorsFailed: '无法确定变更的修改者',
+  origins: { snapshot: '快照', namedSnapshot: '快照“{name}”', backup: '备份', dataDir: '数据目录' },
+  evidence: {
+    logs: '自 {time} 起，依据{source}中的事务日志',
+    point: '与 {time} 的{source}比较，这是此前最近的状态',
+    stats: '自 {time} 起，仅依据当前的节点状态信息',
+  },
+  skipped: {
+    unproven: '已跳过{source}：无法证明它来自此集群。',
+    otherEnsemble: '已跳过{source}：它来自其他集群或 chroot。',
+    locked: '已跳过{source}：它已加密。',
+    failed: '已跳过{source}：无法读取。{detail}',
+    gap: '已跳过{source}：其日志未覆盖该时间。',
+    partial: '已跳过{source}：它不完整。',
+    absent: '在该时间，{source}中没有此节点。',
+  },
+  statsLimits: '没有更早的状态，因此无法列出删除、ACL 变更和旧值。',
+  useLater: '与 {time} 比较',
+  useStats: '使用当前状态信息',
+  cost: {
+    stats: '将从集群读取 {n} 个节点的状态信息，不读取值。',
+    statsOfAll: '将从集群读取子树中每个节点的状态信息，不读取值。',
+    values: '将从集群读取 {n} 个节点及其值和 ACL。',
+    valuesOfAll: '将从集群读取子树中的每个节点及其值和 ACL。',
+    file: '还会在本机加载一个 {size} 的文件。',
+    logs: '还会在本机加载 {size} 的快照和 {n} 个事务。',
+  },
+  show: '显示变更',
+  now: '现在',
+  snapshotLabel: '{time} 的快照',
+  columns: { path: '路径', change: '变更', time: '变更时间', author: '修改者' },
+  kinds: { create: '已创建', setData: '值已修改', setAcl: 'ACL 已修改', delete: '已删除' },
+  lastOf: '{time}（共 {n} 次）',
+  own: '你（通过 Zooscope）',
+  partlyOwn: '部分由你修改',
+  server: '服务器',
+  showEarlier: '显示 {time} 之前的 {n} 项变更',
+  selectHint: '请选择要还原的变更',
+  none: '子树与 {time} 时相同',
+  live: {
+    label: '有变更的节点',
+    none: '没有节点被创建或修改',
+    inconclusive: '未发现变更，但有些节点无法读取',
+    stopped: '扫描已停止',
+    progress: '已扫描 {n} 个节点',
+    ephemeral: '已创建（临时节点）',
+    lostChildren: '可能有子节点被删除',
+    truncated: '仅列出 {n} 项变更中的 {shown} 项。请选择更晚的时间或更小的子树。',
+  },
+};

@@ -1,0 +1,30 @@
+/** Scans a subtree for the changes that its stats reveal. */
+
+import { matchOwnWrites } from '#app/compare/view/changes/change-facts.ts';
+import { listChangeAuthors } from '#app/compare/view/stores/changes.ts';
+import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { toRelativePath } from '#core/model/relative-path.ts';
+import type { LiveChange } from '../contract.ts';
+import type { ScanController } from './scan-controller.ts';
+
+export interface LiveChangeRow extends LiveChange {
+  /** Whether the user has written the current value. */
+  readonly isOwn: boolean;
+}
+
+/** Returns null if the scan was stopped or has failed. */
+export function scanLiveChanges(walk: ScanController, path: string, sinceMs: number): Promise<LiveChangeRow[] | null> {
+  return walk.run(null, async (params, signal) => {
+    const { changes, counts } = await getBackend().call('search.listChanges', { ...params, path, sinceMs }, { signal });
+    const { own } = await listChangeAuthors({ connectionId: params.connectionId, path, sinceMs }, null, signal);
+    walk.state.counts = counts;
+
+    return changes.map((znode) => {
+      const { stat, change } = znode;
+      const previous = stat.version === 0 ? null : { ...stat, version: stat.version - 1 };
+      const writes = own.get(toRelativePath(path, znode.path));
+      const current = previous === null ? { ...stat, aversion: 0 } : stat;
+      return { ...znode, isOwn: change !== null && matchOwnWrites(previous, current, writes).isAllOwn };
+    });
+  });
+}

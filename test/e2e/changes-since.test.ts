@@ -1,0 +1,372 @@
+/** Tests "Changes since" with each kind of evidence, on an Apache server that another client changes. */
+
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import type { Evidence } from '#app/history/contract/evidence.ts';
+import type { BackendApiClient } from '#app/shared/view/api/api-client.ts';
+import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
+import { formatHexId } from '#core/model/zxid.ts';
+import { pickFreePort } from '../support/ports.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { parsePrintedUrl, spawnCli } from './cli-process.ts';
+import { findAxeViolations } from './support/accessibility.ts';
+import { getDifferenceRow, toggleReviewRow } from './support/activity.ts';
+import { startWebApp } from './support/app.ts';
+import { captureScreenshot, captureScreenshotVariants, openAppPage } from './support/browser.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
+import * as ui from './support/workbench.ts';
+
+const OPEN = { perms: 31, scheme: 'world', id: 'anyone' };
+const OLD_YAML = 'pool:\n  size: 20\ntimeout: 5\n';
+const OTHER_ENSEMBLE = join(import.meta.dirname, '../vectors/stored/cf5cd78b/archive');
+
+const getView = (page: Page) => page.getByRole('region', { name: /^Changes in \// });
+const readRows = (page: Page, name: string) =>
+  getView(page).getByRole('listbox', { name }).getByRole('option').allInnerTexts();
+
+/** Returns a time that no transaction shares. */
+async function markTime(): Promise<number> {
+  await sleep(20);
+  const atMs = Date.now();
+  await sleep(20);
+  return atMs;
+}
+
+async function enterTime(page: Page, atMs: number): Promise<void> {
+  await getView(page).getByLabel('Other time').fill(new Date(atMs).toISOString());
+  await page.keyboard.press('Enter');
+}
+
+async function getConnection(api: BackendApiClient) {
+  const { id: profileId } = (await api.call('profiles.list', {}))[0]!;
+  const { connectionId } = await api.call('connections.open', { profileId });
+  await ui.retryUntilPasses(() => api.call('tree.countNodes', { connectionId, path: '/' }));
+  return { profileId, connectionId };
+}
+
+async function takeSnapshot(api: BackendApiClient, path: string): Promise<void> {
+  const { connectionId } = await getConnection(api);
+  await api.call('snapshots.take', { connectionId, path });
+  await ui.retryUntilPasses(async () => expect((await api.call('snapshots.list', {}))[0]?.content).not.toBeNull());
+}
+
+async function waitForBackup(api: BackendApiClient): Promise<void> {
+  await ui.retryUntilPasses(
+    async () =>
+      expect((await api.call('backup.tasks', {})).filter((task) => task.isRunning || task.failure)).toEqual([]),
+    60_000,
+  );
+}
+
+async function backUp(
+  api: BackendApiClient,
+  source: { kind: 'local'; path: string } | { kind: 'export'; subtree: string },
+) {
+  const { profileId } = await getConnection(api);
+  const { suggested } = await api.call('backup.getSetup', { profileId });
+  await api.call('backup.setSetup', {
+    profileId,
+    setup: { ...suggested, ...source, archive: createTemporaryDirectory() },
+  });
+  await api.call('backup.start', { profileId, follow: false });
+  await waitForBackup(api);
+}
+
+/** Returns how each znode differs between the evidence and the live subtree. */
+async function compare(api: BackendApiClient, connectionId: string, path: string, { file, below, zxid: at }: Evidence) {
+  const sides = {
+    a: { kind: 'file', file, below, ...(at !== undefined && { at }) },
+    b: { kind: 'live', connectionId, path },
+  } as const;
+  const { jobId } = await api.call('jobs.read', {
+    work: { kind: 'compare', ...sides, acl: true, ephemerals: false },
+    dryRun: false,
+  });
+  await ui.retryUntilPasses(async () =>
+    expect(await api.call('jobs.list', {})).toContainEqual(expect.objectContaining({ jobId, state: 'done' })),
+  );
+
+  const { items } = await api.call('jobs.items', { jobId, actions: null, from: 0, count: 1_000 });
+  return Object.fromEntries(items.map((item) => [item.path, item.differences.join() || item.action]));
+}
+
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes since a time', () => {
+  const suite = setUpBrowserSuite();
+  const readText = async (path: string) => (await suite.other.get(path)).data.toString();
+
+  async function createConfig(root: string): Promise<void> {
+    const tree = { 'app.yaml': OLD_YAML, flag: 'on', gone: 'bye', locked: 'x', quiet: 'same', early: 'a' };
+    await suite.other.create(root);
+    for (const [name, value] of Object.entries(tree)) await suite.other.create(`${root}/${name}`, value);
+  }
+
+  async function makeFiveChanges(root: string): Promise<void> {
+    const { other } = suite;
+    await other.set(`${root}/app.yaml`, 'pool:\n  size: 2\ntimeout: 9\n');
+    await other.set(`${root}/flag`, 'off');
+    await other.create(`${root}/added`, 'new');
+    await other.delete(`${root}/gone`);
+    await other.setAcl(`${root}/locked`, [{ ...OPEN, perms: 19 }]);
+  }
+
+  async function expectFiveChanges(page: Page): Promise<void> {
+    const changes = { 'app.yaml': '2 settings', flag: 'Data', added: 'Created', gone: 'Deleted', locked: 'ACL' };
+    for (const [name, text] of Object.entries(changes)) await getDifferenceRow(page, name).getByText(text).first().waitFor();
+    expect(await readRows(page, 'Differences')).toHaveLength(7);
+  }
+
+  test('the live stats name what they cannot see, and keeping history then shows all five changes', async () => {
+    await createConfig('/stats');
+    const sinceMs = await markTime();
+    await suite.other.set('/stats/early', 'b');
+    await suite.other.create('/stats/extra');
+    await suite.other.delete('/stats/quiet');
+    const { page, app } = await suite.open(undefined, { environment: 'production' });
+
+    await ui.navigateToNode(page, '/stats');
+    await ui.selectNodeTab(page, 'History');
+    await page.getByRole('button', { name: 'Changes since…' }).waitFor();
+    await captureScreenshot(page, 'changes-history-tab');
+    await page.getByRole('button', { name: 'Changes since…' }).click();
+    await getView(page).getByText('This reads the stats of 7 znodes').waitFor();
+    await captureScreenshot(page, 'changes-cost');
+    await getView(page).getByRole('button', { name: 'Show changes' }).click();
+    await enterTime(page, sinceMs);
+    const expected = [/stats\s+Children may have been deleted/, /early\s+Value changed/, /extra\s+Created/];
+    await ui.retryUntilPasses(async () =>
+      expect(await readRows(page, 'Changed znodes')).toEqual(expected.map((row) => expect.stringMatching(row))),
+    );
+    await getView(page).getByText('deletions, ACL changes and old values cannot be listed').waitFor();
+    expect(await findAxeViolations(page)).toEqual([]);
+    await captureScreenshotVariants(app, page, 'changes-stats');
+
+    await getView(page).getByRole('button', { name: 'Keep history…' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Keep history of /stats' });
+    await dialog.getByText('Each run reads 7 znodes').waitFor();
+    const archive = createTemporaryDirectory();
+    await dialog.getByRole('textbox', { name: 'Archive folder' }).fill(archive);
+    await captureScreenshotVariants(app, page, 'keep-history');
+    await dialog.getByRole('button', { name: 'Keep history' }).click();
+    const api = await app.api();
+    await ui.retryUntilPasses(
+      async () => expect((await api.call('backup.describe', { archive }))?.ranges).toHaveLength(1),
+      60_000,
+    );
+
+    await makeFiveChanges('/stats');
+    await getView(page).getByRole('button', { name: 'Keep history…' }).click();
+    await page.getByRole('dialog').getByText('already has a backup').waitFor();
+    await page.keyboard.press('Escape');
+    await getView(page).getByRole('button', { name: 'Refresh' }).click();
+    await getView(page)
+      .getByRole('button', { name: /^Compare with \d/ })
+      .click();
+    await getView(page).getByRole('button', { name: 'Show changes' }).click();
+    await getView(page)
+      .getByText(/^Compared with the backup of/)
+      .waitFor();
+    await expectFiveChanges(page);
+
+    await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Backups' }).click();
+    await page.getByText('This archive has only /stats.').waitFor();
+    expect(await page.getByRole('button', { name: 'Restore…' }).count()).toBe(0);
+    await captureScreenshot(page, 'keep-history-backups');
+  });
+
+  test('a snapshot folds earlier values, restores one setting, and labels that as the user’s own', async () => {
+    await createConfig('/snap');
+    const { page, app } = await suite.open();
+    await takeSnapshot(await app.api(), '/');
+    await suite.other.set('/snap/early', 'b');
+    const sinceMs = await markTime();
+    await makeFiveChanges('/snap');
+
+    await ui.clickTreeRowMenuItem(page, '/snap', 'Changes since…');
+    await enterTime(page, sinceMs);
+    await expectFiveChanges(page);
+    await getView(page)
+      .getByRole('checkbox', { name: /^Show 1 changed before/ })
+      .waitFor();
+    expect(
+      await getView(page)
+        .getByRole('button', { name: /^Restore/ })
+        .isDisabled(),
+    ).toBe(true);
+
+    await toggleReviewRow(page, 'pool.size');
+    await getView(page)
+      .getByRole('button', { name: /^Restore/ })
+      .click();
+    await ui.retryUntilPasses(async () =>
+      expect(await readText('/snap/app.yaml')).toBe('pool:\n  size: 20\ntimeout: 9\n'),
+    );
+    await getDifferenceRow(page, 'app.yaml').getByText('Partly you').waitFor();
+    expect(await readText('/snap/flag')).toBe('off');
+    expect(await findAxeViolations(page)).toEqual([]);
+    await captureScreenshotVariants(app, page, 'changes-snapshot');
+
+    await ui.clickTreeRowMenuItem(page, '/snap', 'Compare with…');
+    await page.getByRole('dialog').getByRole('combobox').first().click();
+    await page.getByRole('option', { name: /^Snapshot/ }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Compare' }).click();
+    await getDifferenceRow(page, 'early').waitFor();
+  });
+
+  test('transaction logs give the session of each change, and say if the subtree did not exist yet', async () => {
+    const beforeMs = await markTime();
+    await createConfig('/logs');
+    const sinceMs = await markTime();
+    await makeFiveChanges('/logs');
+    const { page, app } = await suite.open();
+    await backUp(await app.api(), { kind: 'local', path: suite.server.configFile });
+
+    await ui.navigateToNode(page, '/logs');
+    await ui.runPaletteCommand(page, 'Changes since');
+    await enterTime(page, beforeMs);
+    await getView(page).getByText('This znode does not exist in the backup at that time.').waitFor();
+    await enterTime(page, Date.now() + 60_000);
+    await getView(page).getByText('That time is in the future').waitFor();
+    await enterTime(page, sinceMs);
+    await expectFiveChanges(page);
+    for (const name of ['gone', 'locked'])
+      await getDifferenceRow(page, name).getByText(formatHexId(suite.other.sessionId)).waitFor();
+    await captureScreenshotVariants(app, page, 'changes-logs');
+
+    await toggleReviewRow(page, 'gone');
+    await getView(page)
+      .getByRole('button', { name: /^Restore/ })
+      .click();
+    await ui.retryUntilPasses(async () => expect(await readText('/logs/gone')).toBe('bye'));
+    await page.setViewportSize({ width: 820, height: 640 });
+    await captureScreenshot(page, 'changes-narrow');
+  });
+
+  test('a viewer gets the live stats after seeing their cost, and nothing else', async () => {
+    await createConfig('/viewed');
+    const env = { ZOOSCOPE_VIEWER_TOKEN: 'viewer-31b7e9a4c6d2058f', ZOOSCOPE_KEYCHAIN: 'no' };
+    const connection = { CONNECTION_A_CONN: suite.server.connectString, CONNECTION_A_NAME: 'a' };
+    const args = [
+      'serve',
+      '--port',
+      String(await pickFreePort()),
+      '--connections-from-env',
+      '--share',
+      'a',
+      '--connection',
+      'a',
+    ];
+    const cli = spawnCli(createTemporaryDirectory(), args, { ...env, ...connection });
+    onTestFinished(async () => void (cli.child.kill() && (await cli.ended)));
+    await ui.retryUntilPasses(() => expect(parsePrintedUrl(cli.out())).toBeDefined(), 60_000);
+    const opened = await openAppPage(
+      `${new URL(parsePrintedUrl(cli.out())!).origin}/?token=${env.ZOOSCOPE_VIEWER_TOKEN}`,
+    );
+    onTestFinished(() => opened.close());
+
+    await ui.clickTreeRowMenuItem(opened.page, '/viewed', 'Changes since…');
+    await getView(opened.page).getByRole('button', { name: 'Show changes' }).click();
+    await ui.retryUntilPasses(async () => expect(await readRows(opened.page, 'Changed znodes')).toHaveLength(7));
+    expect([await opened.page.getByRole('button', { name: 'Keep history…' }).count(), opened.complaints]).toEqual([
+      0,
+      [],
+    ]);
+  });
+
+  /** Returns the differences that random changes of the root's children have left, and the znodes that were written. */
+  async function changeRandomly(root: string, seed: number) {
+    const { other } = suite;
+    const random = createSeededRandom(seed);
+    const before = new Map((await other.children(root)).map((name) => [name, { data: 'v', perms: 31 }]));
+    const now = new Map(before);
+    const written = new Set<string>();
+
+    for (let step = 0; step < 60; step++) {
+      const name = `n${randomIntBelow(random, 30)}`;
+      const action = now.has(name) ? ['set', 'acl', 'delete'][randomIntBelow(random, 3)] : 'create';
+      const znode = { ...(now.get(name) ?? { data: 'v', perms: 31 }) };
+      if (action === 'acl') znode.perms = znode.perms === 31 ? 19 : 31;
+      else znode.data = ['v', 'w', 'x'][randomIntBelow(random, 3)]!;
+      now.set(name, znode);
+
+      const path = `${root}/${name}`;
+      if (action === 'create') await other.create(path, znode.data);
+      if (action === 'set') await other.set(path, znode.data);
+      if (action === 'acl') await other.setAcl(path, [{ ...OPEN, perms: znode.perms }]);
+      if (action === 'delete') await other.delete(path).then(() => now.delete(name));
+      if (action !== 'acl') written.add(name);
+    }
+
+    const differences: Record<string, string> = {};
+    for (const name of new Set([...before.keys(), ...now.keys()])) {
+      const a = before.get(name);
+      const b = now.get(name);
+      const fields = [...(a?.data === b?.data ? [] : ['data']), ...(a?.perms === b?.perms ? [] : ['acl'])];
+      if (a === undefined || b === undefined) differences[name] = a ? 'remove' : 'create';
+      else if (fields.length > 0) differences[name] = fields.join();
+    }
+    return { differences, written: [...written].filter((name) => now.has(name)) };
+  }
+
+  test('each kind of evidence agrees with random changes below a chroot, and unfit evidence is skipped', async () => {
+    const path = '/tree';
+    await suite.other.run("for n in range(20): zk.create('/random/tree/n%d' % n, b'v', makepath=True)");
+    const app = await startWebApp(`${suite.server.connectString}/random`);
+    onTestFinished(() => app.stop());
+    const api = await app.api();
+    const { connectionId } = await getConnection(api);
+    const find = (sinceMs: number) => api.call('history.findEvidence', { connectionId, path, sinceMs });
+
+    await takeSnapshot(api, '/');
+    const afterSnapshotMs = await markTime();
+    await backUp(api, { kind: 'export', subtree: path });
+    const stale = createTemporaryDirectory();
+    cpSync(suite.server.dataDir, stale, { recursive: true });
+    const sinceMs = await markTime();
+    const { differences, written } = await changeRandomly('/random/tree', 157);
+    expect(new Set(Object.values(differences))).toEqual(new Set(['create', 'remove', 'data', 'acl', 'data,acl']));
+
+    const scan = { connectionId, path, scanId: 'a', nodesPerSecondMax: null };
+    const { changes } = await api.call('search.listChanges', { ...scan, sinceMs });
+    expect(changes.map((each) => each.path).sort()).toEqual([path, ...written.map((name) => `${path}/${name}`)].sort());
+
+    const { evidence: snapshot } = await find(afterSnapshotMs);
+    for (const file of [stale, OTHER_ENSEMBLE]) await api.call('connections.openFile', { file });
+    const { evidence: exported, skipped } = await find(sinceMs);
+    expect(skipped.map(({ kind }) => kind)).toEqual(['gap', 'unproven']);
+
+    await api.call('connections.openFile', { file: suite.server.configFile });
+    const { evidence: logs } = await find(sinceMs);
+    const chosen = [snapshot!, exported!, logs!];
+    expect(chosen.map(({ origin }) => origin.kind)).toEqual(['snapshot', 'backup', 'dataDir']);
+    for (const evidence of chosen) expect(await compare(api, connectionId, path, evidence)).toEqual(differences);
+
+    const source = { file: logs!.file, afterZxid: logs!.zxid! };
+    const { logged } = await api.call('history.listAuthors', { connectionId, path, sinceMs, logs: source });
+    const sessions = new Map(logged.map((znode) => [znode.path, znode.latest.at(-1)?.session]));
+    expect(new Set(Object.keys(differences).map((name) => sessions.get(name)))).toEqual(
+      new Set([suite.other.sessionId]),
+    );
+  });
+
+  test('a snapshot or an export that lacks an unreadable znode is skipped', async () => {
+    await createConfig('/partial');
+    await suite.other.setAcl('/partial/locked', [{ ...OPEN, perms: 16 }]);
+    const app = await startWebApp(suite.server.connectString);
+    onTestFinished(() => app.stop());
+    const api = await app.api();
+    await takeSnapshot(api, '/partial');
+    await backUp(api, { kind: 'export', subtree: '/partial' });
+
+    const { connectionId } = await getConnection(api);
+    const choice = await api.call('history.findEvidence', {
+      connectionId,
+      path: '/partial',
+      sinceMs: await markTime(),
+    });
+    expect(choice).toMatchObject({ evidence: null, skipped: [{ kind: 'partial' }, { kind: 'partial' }] });
+  });
+});

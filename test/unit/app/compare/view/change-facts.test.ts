@@ -1,0 +1,41 @@
+/** Tests which changes are labelled as the user's own, and which are folded as earlier than the chosen time. */
+
+import { expect, test } from 'vitest';
+import { isEarlierChange, matchOwnWrites } from '#app/compare/view/changes/change-facts.ts';
+import type { OwnWrite } from '#app/history/contract/evidence.ts';
+import type { TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
+import type { Stat } from '#core/model/stat.ts';
+
+const at = (version: number, aversion = 0, czxid = 1n) => ({ czxid, version, aversion });
+const write = (change: OwnWrite['change'], replacedVersion = 0, czxid = 1n): OwnWrite => ({
+  path: '',
+  change,
+  czxid,
+  replacedVersion,
+  atMs: 0,
+});
+
+test.each([
+  ['its only write', at(1), at(2), [write('setData', 1)], 'all'],
+  ['one of two writes', at(1), at(3), [write('setData', 1), write('setData', 1)], 'some'],
+  ['the value, but not the ACL', at(1), at(2, 1), [write('setData', 1)], 'some'],
+  ['an older version', at(1), at(2), [write('setData', 0)], 'none'],
+  ['another znode at the path', at(1), at(2), [write('setData', 1, 9n)], 'none'],
+  ['its deletion', at(1), null, [write('delete', 1)], 'all'],
+  ['its creation and ACL', null, at(0, 1), [write('create'), write('setAcl')], 'all'],
+  ['only the deletion before a recreation', at(1), at(0, 0, 2n), [write('delete', 1)], 'some'],
+])('a journal with %s', (_name, before, now, writes, share) => {
+  const { own, isAllOwn } = matchOwnWrites(before, now, writes);
+  expect([own.length > 0, isAllOwn]).toEqual([share !== 'none', share === 'all']);
+});
+
+test.each<[TransferZnodeResult['action'], TransferZnodeResult['differences'], Partial<Stat> | null, boolean]>([
+  ['change', ['data'], { mtime: 99n }, true],
+  ['change', ['data'], { mtime: 100n }, false],
+  ['change', ['data', 'acl'], { mtime: 99n }, false],
+  ['create', [], { mtime: 99n, aversion: 0 }, true],
+  ['create', [], { mtime: 99n, aversion: 1 }, false],
+  ['remove', [], null, false],
+])('a %s of %j with the stat %o is earlier than 100: %s', (action, differences, b, isEarlier) => {
+  expect(isEarlierChange({ action, differences, stats: { a: null, b: b as Stat | null } }, 100)).toBe(isEarlier);
+});
