@@ -50,7 +50,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'an archive of exports', () => 
     expect([await backUpSubtree('config'), await verify()]).toEqual([0, 0]);
     expect(readManifest()).toMatchObject({ version: 3, exports: [{ znodes: 2 }] });
 
-    await world.superuser.setAcl(`${world.root}/config/url`, OPEN_ACL, -1);
+    await world.superuser.setACL(`${world.root}/config/url`, OPEN_ACL, -1);
     expect([await backUpSubtree('config'), readManifest().exports.length]).toEqual([0, 2]);
     expect([await backUpSubtree('other'), (await backUp()).code, readManifest().exports.length]).toEqual([2, 2, 2]);
 
