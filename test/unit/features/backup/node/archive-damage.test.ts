@@ -246,6 +246,12 @@ test('a manifest has version 2 only while it has unproven transactions', async (
   expect(formatManifest({ ...stored, unproven: [] })).toMatch(/^\{"version":1,/);
 });
 
+test('a manifest has version 3 only with a subtree', async () => {
+  const stored = await readManifest(join(STORED, '588802ac'));
+  expect(stored).toMatchObject({ version: 3, source: { subtree: '/app3/config' }, exports: [{ znodes: 2 }] });
+  expect(formatManifest({ ...stored, source: { kind: 'export', label: 'zk' } })).toMatch(/^\{"version":1,/);
+});
+
 test('a dry run lists what the retention removes, and changes nothing', async () => {
   await source.backUp();
   const before = await readManifest(source.archive);
