@@ -15,6 +15,8 @@ const MAX_EARLIER_ITEMS = 20;
 /** Captures the list and the index in `args[2]`. */
 const LIST_ITEM = /^(.*)\[(\d+)\]$/s;
 const NAME_FIELD = /(?:^|[./])(?:name|key)$/i;
+const KIND_FIELD = /(?:^|[./])kind$/;
+const DATA_FIELD = /(?<=^|[./])(?:data|stringData)[./]/g;
 
 const decodeStart = (data: Uint8Array): string => decodeUtf8(data, 0, Math.min(data.length, MAX_NAME_LENGTH)).trim();
 
@@ -23,6 +25,8 @@ const getPrefix = (path: string): string => path.slice(0, Math.max(path.lastInde
 export class SiblingTracker {
   /** The values of `name` and `key` that may make a sibling a secret, by the path before that word. These are few. */
   readonly #names = new Map<string, string[]>();
+  /** The path before the word `kind` of each Kubernetes Secret. */
+  readonly #secretPrefixes = new Set<string>();
   #batches: (readonly string[])[] = [];
   /** The start of each list item's value in those batches, by its path. */
   #items: ReadonlyMap<string, string>[] = [];
@@ -38,8 +42,10 @@ export class SiblingTracker {
     this.#items = [...this.#items, items].slice(-KEPT_BATCHES);
 
     for (const { path, data } of znodes) {
-      if (data !== null && path.endsWith(']')) items.set(path, decodeStart(data));
-      if (data === null || !NAME_FIELD.test(path)) continue;
+      if (data === null) continue;
+      if (path.endsWith(']')) items.set(path, decodeStart(data));
+      if (KIND_FIELD.test(path) && decodeStart(data) === 'Secret') this.#secretPrefixes.add(getPrefix(path));
+      if (!NAME_FIELD.test(path)) continue;
 
       const name = decodeStart(data);
       const prefix = getPrefix(path);
@@ -53,7 +59,17 @@ export class SiblingTracker {
       const paths = (this.#paths ??= new Set(this.#batches.flat()));
       return paths.has(prefix + name) || paths.has(`${prefix}${name}[0]`);
     };
-    return { names: this.#names.get(prefix) ?? [], has, earlierItems: this.#listEarlierItems(path) };
+    return {
+      names: this.#names.get(prefix) ?? [],
+      has,
+      earlierItems: this.#listEarlierItems(path),
+      isSecretData: this.#isSecretData(path),
+    };
+  }
+
+  #isSecretData(path: string): boolean {
+    if (this.#secretPrefixes.size === 0) return false;
+    return [...path.matchAll(DATA_FIELD)].some(({ index }) => this.#secretPrefixes.has(path.slice(0, index)));
   }
 
   #listEarlierItems(path: string): string[] {

@@ -43,6 +43,9 @@ const REDIS_PASSWORD =
 /** Captures the password in a line of two words, as OpenLDAP, keepalived and a Dockerfile's `ENV` have them. */
 const SPACED_PASSWORD =
   /^[ \t]{0,200}(?:rootpw|bindpw|auth_pass|ENV \w{0,100}(?:PASSWORD|SECRET|TOKEN))[ \t]{1,200}([^\s=:{]\S*?);?[ \t]{0,200}$/dgm;
+/** Captures the password in a `.netrc` file, as in `machine git.test login ann password pw1`. */
+const NETRC_PASSWORD =
+  /\b(?:machine\s{1,99}\S{1,200}|default)\s{1,99}login\s{1,99}\S{1,200}\s{1,99}password[ \t]{1,99}([^\s"\\]+)/dg;
 /** Captures the credential after a scheme, shortly after the header's name, as in `Authorization, Basic YTpi`. */
 const NEARBY_AUTHORIZATION =
   /authorization(?:[\W\d]|value){1,60}(?:bearer|basic|token) ((?:[\w.~+/=-]|\\[/=]){1,65536})(?! \w)/dgi;
@@ -136,6 +139,7 @@ const PATTERNS: readonly (readonly [hint: RegExp, pattern: RegExp])[] = [
   [/addauth/, ADDAUTH_PASSWORD],
   [/requirepass|masterauth|auth-pass/, REDIS_PASSWORD],
   [/pw[ \t]|auth_pass|ENV /, SPACED_PASSWORD],
+  [/login\s/, NETRC_PASSWORD],
   [CLIENT_HINT, CLIENT_PASSWORD],
   [/,ROLE_/, PASSWORD_BEFORE_ROLE],
   [/%40/, ENCODED_URL_PASSWORD],

@@ -41,7 +41,7 @@ export function findPathSecret(text: string, path: string): SecretSpan | null {
   const whole = trimSpan(text, 0, text.length);
   if (isProductSecret(path, text)) return whole;
 
-  // A file such as `dbpassword.yml` is judged by its settings, if it has any.
+  // A file such as `satoken.yml` is judged by its settings, if it has any.
   if (CONFIGURATION_EXTENSION.test(path))
     return isSecretName(path.slice(path.lastIndexOf('/') + 1)) && !HAS_SETTING.test(text) ? whole : null;
 

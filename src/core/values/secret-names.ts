@@ -12,7 +12,9 @@ const SECRET_WORDS = [
   /(?:api|app|auth|priv|private|access|account|secret|encrypt|encryption|aes|sign|signing|master|shared|licen[cs]e)key/,
 ];
 const SECRET_WORD = new RegExp(`(?:${SECRET_WORDS.map(({ source }) => source).join('|')})\\d{0,3}$`);
-const SECRET_WORD_START = /(?:^| )(?:pass|pw|secret|token|cred)/;
+/** Matches the parent in `api-keys.ann` or `jwt.key.current`. In Kafka's `key.converter`, the key is that of a record. */
+const PARENT_KEY =
+  /(?:api|app|auth|access|private|master|shared|licen[cs]e|sign|signing|encrypt|encryption|aes|rsa|hmac|jwt)[._-]?keys?\.(?!store)\w/i;
 
 /** Turns `jwt.tokenHead` and `JWT_TOKEN_HEAD` into `jwt token head`. */
 export const toWords = (name: string): string =>
@@ -24,10 +26,11 @@ export const toWords = (name: string): string =>
 
 /**
  * Whether a name, or any segment of a path, indicates a secret value. `key` counts only as the last word, as in
- * `signing.key`.
+ * `signing.key`, or as a parent that says what kind of key it is.
  */
 export function isSecretName(name: string): boolean {
   if (!SECRET_NAME_HINT.test(name)) return false;
+  if (PARENT_KEY.test(name)) return true;
 
   return name.split('/').some((part) => {
     const words = toWords(part).split(' ');
@@ -36,19 +39,22 @@ export function isSecretName(name: string): boolean {
 }
 
 export const CONFIGURATION_EXTENSION = /\.(?:ya?ml|properties|json|xml|toml|ini|conf|cfg|env)$/i;
-/** Matches the words that only say which variant of a file it is, as in `password-prod-2.yml`. */
+/** Matches the words that only say which variant of a file it is, as in `password-policy-prod-2.yml`. */
 const VARIANT_WORDS = /(?: (?:dev|test|qa|uat|stag(?:e|ing)|prod|production|local|default|old|new|bak|backup|v?\d+))+$/;
-const PLURAL_WORD = /(?:^| )(?:passwords|secrets|tokens|credentials)(?: |$)/;
+/** Matches the words that name a rule or a program, as in `password-policy.yml`. */
+const TOPIC_WORDS = /\b(?:password|token) (?:polic(?:y|ies)|rules?|reset|bucket|service|server)$/;
+/** Matches a product's name such as `satoken`, but not a kind of token such as `accesstoken`. */
+const PRODUCT_WORD = /\b(?!access|admin|api|app|auth|bearer|bot|git|oauth|refresh|session|user)[a-z]+token\b/;
 
-/** Whether a name such as `satoken.yml` or `password-policy.yml` is that of a file about secrets, and not of secrets. */
+/**
+ * Whether a name such as `satoken.yml` or `password-policy.yml` is that of a file about secrets, and not of secrets.
+ * Any other secret word counts wherever it is, because `secret-db.properties` may have settings with ordinary names.
+ */
 export function isOrdinaryFileName(name: string): boolean {
   if (!CONFIGURATION_EXTENSION.test(name)) return false;
 
   const words = toWords(name.replace(CONFIGURATION_EXTENSION, '')).replace(VARIANT_WORDS, '');
-  const last = words.slice(words.lastIndexOf(' ') + 1);
-  // In English, the word must be whole. Chinese has no spaces that would show that.
-  const isWholeWord = SECRET_WORD_START.test(last) || /key\d*$|pw$|\P{ASCII}$/u.test(last);
-  return !(isWholeWord && isSecretName(last)) && !PLURAL_WORD.test(words);
+  return !isSecretName(words.replace(TOPIC_WORDS, '').replace(PRODUCT_WORD, ''));
 }
 
 /** Matches a long run of letters and digits, padded Base64, or a UUID. */

@@ -18,6 +18,8 @@ export interface ZnodeSiblings {
   readonly has: (name: string) => boolean;
   /** The values of the items before a list's item, which may be the arguments of a command. */
   readonly earlierItems?: readonly string[];
+  /** Whether the znode is below a `data` or `stringData` whose sibling `kind` is Kubernetes's `Secret`. */
+  readonly isSecretData?: boolean;
 }
 
 const UNKNOWN_SIBLINGS: ZnodeSiblings = { names: [], has: () => false };
@@ -53,6 +55,7 @@ function isSecretByName(path: string, text: string | undefined, siblings: ZnodeS
 
 /** Of the znodes named `value`, only a list item's is presumed to have a `name` that is unknown. */
 function isSecretBySibling(path: string, text: string | undefined, siblings: ZnodeSiblings): boolean {
+  if (siblings.isSecretData) return true;
   if (text !== undefined && siblings.earlierItems?.length) return isSecretArgument(siblings.earlierItems, text.trim());
   if (!VALUE_FIELD.test(path)) return false;
   if (!siblings.has('name') && !siblings.has('key') && LIST_ITEM_VALUE.test(path)) return true;

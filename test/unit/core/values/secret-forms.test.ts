@@ -135,6 +135,8 @@ describe('a secret is hidden on every surface, in every syntax and layout', () =
     ['client.authValue', MARK, LISTS],
     ['encrypt.key.value1', MARK, LISTS],
     ['tls.privkey', MARK],
+    ['api-keys.ann', MARK],
+    ['jwt.key.current', MARK],
     ['sms.secretid', MARK],
     ['hash.pepper', MARK, LISTS],
     ['oss.sk', `0a1b2c3d4e5f6a7b8c9d${MARK}`, LISTS],
@@ -164,7 +166,13 @@ describe('a secret is hidden on every surface, in every syntax and layout', () =
     ['passwords.yml', `ann: ${MARK}\nbob: b\n`],
     ['password-prod.yml', `ann: ${MARK}\nbob: b\n`],
     ['tokens.json', `{"ann": "${MARK}"}`],
-    ['dbpassword.yml', MARK],
+    ['satoken.yml', MARK],
+    ['dbpassword.yml', `mysql: ${MARK}\n`],
+    ['accesstoken.json', `{"ann": "${MARK}"}`],
+    ['secret-db.properties', `a=${MARK}\n`],
+    ['db-password-eu.yml', `shop: ${MARK}\n`],
+    ['password-order-service.yml', `db: ${MARK}\n`],
+    ['.netrc', `machine git.test\n  login ann\n  password ${MARK}\n`],
     ['secrets/satoken.yml', `name: ${MARK}\nport: 1\n`],
     ['secret-admin.yaml', `kind: Secret\ndata:\n  db: ${MARK}\n`],
     ['solr/security.json', `{"solr": "${MARK}"}`],
@@ -200,6 +208,18 @@ describe('a secret is hidden on every surface, in every syntax and layout', () =
     expect(listLeaks(await patch([], znodes))).toEqual([]);
   });
 
+  test.each(['/', '.'])('the data of a Kubernetes Secret, where each key is a znode, joined by %s', async (joint) => {
+    const toObject = (name: string, kind: string, value: string): Znodes => [
+      [[name, 'data', 'db'].join(joint), value],
+      [[name, 'kind'].join(joint), kind],
+    ];
+    const znodes = [...toObject('a', 'Secret', MARK), ...toObject('b', 'ConfigMap', 'db-1')];
+
+    const exported = await exportRedacted(znodes);
+    expect(exported.filter(([, text]) => text === 'REDACTED').map(([path]) => path)).toEqual([znodes[0]![0]]);
+    expect(listLeaks(await patch([], znodes))).toEqual([]);
+  });
+
   test.each([
     `env:\n  - name: redis.auth\n    value: ${MARK}\nport: 2181`,
     `<name>fs.azure.account.key.shop</name>\n<value>${MARK}</value>\n<port>2181</port>`,
@@ -229,6 +249,7 @@ describe('an ordinary setting keeps its value', () => {
     ['db.password', `\${DB_PASSWORD}`],
     ['db.password-file', '/etc/db/password'],
     ['tls.secretName', 'shop-tls'],
+    ['jwt.key.type', 'RSA'],
     ['docs.title', 'Basic RabbitMQ'],
     ['canal.dataSourceKey', 'orders'],
     ['hadoop.security.authorization', 'simple'],
@@ -252,6 +273,8 @@ describe('an ordinary setting keeps its value', () => {
     ['app.yml', 'token-uri: https://sso\n# db:\n#   host: a\n'],
     ['satoken.yml', 'sa-token:\n  timeout: 30\n  is-share: true\n'],
     ['password-policy.yml', 'min-length: 8\nhistory: 5\n'],
+    ['token-service-prod.yml', 'port: 8080\n'],
+    ['app.properties', 'key.converter=json\napi-key.header=X-Api-Key\n'],
     ['config/users/cache.ttl', '600'],
     ['config/users/data', '{"pool": 5}'],
     ['services/auth', '{"host": "sso", "port": 8443}'],
