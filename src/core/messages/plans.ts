@@ -12,8 +12,8 @@ export const planMessages = defineMessages('plan', {
 
   otherTarget: 'the plan is for the target {planned}, and not for {now}',
   otherSource: 'the plan is for the source {planned}, and not for {now}',
-  otherTargetEnsemble: 'the plan was saved for another target ensemble ({planned})',
-  otherSourceEnsemble: 'the plan was saved from another source ensemble ({planned})',
+  otherTargetEnsemble: 'the plan was saved for another target ensemble or chroot ({planned})',
+  otherSourceEnsemble: 'the plan was saved from another source ensemble or chroot ({planned})',
   needsLiveSource: 'the plan copies from an ensemble ({planned}), and not from a file',
   needsFileSource: 'the plan imports a file or folder ({planned}), and does not copy from an ensemble',
 

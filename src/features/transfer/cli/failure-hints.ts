@@ -107,7 +107,7 @@ export function describeUnprovedResult(task: TransferOperationAndOperands, resul
 
   if (result.mayMixStates)
     return [
-      'the copy was written, but the source changed while it was read, so znodes may be missing, repeated or outdated. Copy it again when it is quiet, import an export of it, or accept such a copy with --no-consistent',
+      'the source changed while it was read, so znodes in the target may be missing, repeated or outdated. Copy it again when it is quiet, import an export of it, or accept such a copy with --no-consistent',
     ];
 
   const usesDefault = task.verb === 'diff' && task.strict === undefined;

@@ -1,5 +1,6 @@
 /** Tests what a server records about its clients, through the socket's client. Requests are encoded independently. */
 
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '#core/base/logger.ts';
 import type { SessionSockets } from '#core/model/session-socket.ts';
@@ -295,6 +296,17 @@ describe('the saved recording', () => {
     const kinds = await listKinds(kill(), client.sessionId);
     expect(kinds).toEqual(['connected', 'request', 'request', 'request', 'disconnected']);
     expect(await kill().listFailovers()).toMatchObject([{ isEstimate: false, clients: [{ outcome: 'waiting' }] }]);
+  });
+
+  test('opens in version 1', () => {
+    const bytes = readFileSync(new URL('../../../vectors/stored/a20d27a6/data.sessions', import.meta.url));
+    const recording = restoreRecorder(nodeJsClock, { bytes, exitedAtMs: null }, false)?.sessions.get(
+      0x3a2e9fdc2c90000n,
+    );
+    expect(recording).toMatchObject({
+      requests: 3,
+      spans: [{ address: '127.0.0.1:54480', watches: [{ kind: 'exists', path: '/config' }] }],
+    });
   });
 
   test('has unknown watches only while a change of them is unsaved, and is not written at rest', async () => {

@@ -16,3 +16,19 @@ test('status polls with large replies slow down, and a requested poll does not c
   expect(polls.filter(({ purpose }) => purpose === 'status').length).toBeGreaterThan(2);
   expect(polls.reduce((sum, { bytesIn }) => sum + bytesIn, 0)).toBeLessThan(AUTOMATIC_BYTES_PER_MINUTE);
 });
+
+test('after the first poll, srvr does not count the connection of mntr', async () => {
+  const h = createServiceHarness();
+  h.commandReplies.set('zk1:2181 mntr', 'zk_watch_count\t7\n');
+  h.commandReplies.set('zk1:2181 srvr', async () => {
+    await Promise.resolve();
+    const connections = h.sentCommands.at(-1) === 'zk1:2181 mntr' ? 3 : 2;
+    return `Zookeeper version: 3.9.2-x, built on now\nConnections: ${connections}\nMode: standalone\n`;
+  });
+  const connectionId = await h.open({ connectString: 'zk1:2181' });
+  await h.call('cluster.watch', { connectionId, on: true });
+  await h.clock.advance(10_000);
+
+  const { servers } = await h.call('cluster.status', { connectionId, refresh: true });
+  expect(servers).toMatchObject([{ connections: 2, watchCount: 7 }]);
+});

@@ -13,8 +13,8 @@ export const plan: BackendTranslations<typeof planMessages> = {
 
     otherTarget: '该计划的目标是 {planned}，而不是 {now}',
     otherSource: '该计划的来源是 {planned}，而不是 {now}',
-    otherTargetEnsemble: '该计划是为另一个目标集群（{planned}）保存的',
-    otherSourceEnsemble: '该计划是从另一个来源集群（{planned}）保存的',
+    otherTargetEnsemble: '该计划是为另一个目标集群或 chroot（{planned}）保存的',
+    otherSourceEnsemble: '该计划是从另一个来源集群或 chroot（{planned}）保存的',
     needsLiveSource: '该计划从集群（{planned}）复制，而不是从文件导入',
     needsFileSource: '该计划导入文件或文件夹（{planned}），而不是从集群复制',
 
