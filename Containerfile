@@ -1,10 +1,10 @@
 # Zooscope without a desktop: `server`, `ensemble`, `serve` and the transfer commands. docs/server.md says how to build it.
-FROM node:22-alpine AS installed
+FROM node:26-alpine AS installed
 COPY zooscope-*.tgz /tmp/zooscope.tgz
 # A global install would ignore --omit=optional.
 RUN npm install --omit=optional --prefix /opt/zooscope /tmp/zooscope.tgz
 
-FROM node:22-alpine
+FROM node:26-alpine
 COPY --from=installed /opt/zooscope /opt/zooscope
 RUN apk add --no-cache openssh-client kubectl
 RUN mkdir /data && chown node:node /data

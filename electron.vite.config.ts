@@ -3,7 +3,7 @@
  *
  * - main: the Electron main process, the CLI, the library and the server. They share chunks and include every
  *   dependency, so that out/ runs without node_modules. They are CommonJS, because ES modules take half as long again
- *   to load, and Node 20 cannot cache their code (`npm run bench:console`).
+ *   to load (`npm run bench:console`).
  * - preload: a single CommonJS file, which Electron requires of a sandboxed preload script.
  * - renderer: the UI, which both Electron and the web host serve.
  */
@@ -121,7 +121,8 @@ export default defineConfig({
     build: {
       outDir: at('out/main'),
       license,
-      target: 'node20',
+      // Electron 45 embeds Node 24.
+      target: 'node24',
       externalizeDeps: false,
       minify: false,
       rolldownOptions: {
@@ -170,7 +171,7 @@ export default defineConfig({
     build: {
       outDir: at('out/renderer'),
       license,
-      target: 'es2023',
+      target: 'es2024',
       minify: true,
       chunkSizeWarningLimit: 6000,
       rolldownOptions: {

@@ -80,9 +80,7 @@ const sampleOptions = { ...unitOptions, env: { ZOOSCOPE_SAMPLE: '1' } };
 const simOptions = { ...unitOptions, testTimeout: seconds(3_600), hookTimeout: seconds(3_600) };
 /** A larger young generation makes these allocation-heavy tests spend less time in garbage collection. */
 const garbageCollectorFlags = ['--max-semi-space-size=64', '--single-threaded-gc'];
-/** Most test code runs too briefly to repay its optimisation. Later versions of V8 no longer have this flag. */
-const compilerFlags = process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : [];
-const sharedProcess = { isolate: false, execArgv: [...garbageCollectorFlags, ...compilerFlags] };
+const sharedProcess = { isolate: false, execArgv: garbageCollectorFlags };
 const apacheSetup = 'test/support/apache-setup.ts';
 const systemSetup = ['test/support/build-app.ts', apacheSetup];
 
@@ -101,7 +99,7 @@ export default defineConfig({
     // The suites inherit this setting, and it would then override the command line.
     ...(process.argv.some((argument) => argument.startsWith('--maxWorkers')) ? {} : { maxWorkers: defaultWorkerCount }),
     // Each run, and each stage of `npm run test:all`, would otherwise transform the same source files again.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     env: {
       // No test may write to the contributor's keychain.
       ZOOSCOPE_KEYCHAIN: 'no',

@@ -37,7 +37,7 @@ async function measureMonth() {
       ssr: 'test/support/health/month.ts',
       outDir: tempWorkDirectory,
       emptyOutDir: false,
-      target: 'node20',
+      target: 'node26',
       rollupOptions: { output: { entryFileNames: 'month.mjs' } },
     },
   });

@@ -17,12 +17,11 @@ function fail(line) {
   process.exit(1);
 }
 
+/** Node 26 is required. Only the versions that are known to fail, which lack zstd, are refused. */
 function checkNode() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  if (major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19)) return;
-  // Only the build tools fail on the versions in between, so an installed package keeps running there.
-  if (major > 20 && !isCheckout) return;
-  fail(`Node 20.19, or 22.12 or later, is required, but this is Node ${process.versions.node}. Upgrade Node`);
+  if (major >= 24 || (major === 22 && minor >= 15)) return;
+  fail(`Node 26 or later is required, but this is Node ${process.versions.node}. Upgrade Node`);
 }
 
 checkNode();

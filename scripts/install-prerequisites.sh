@@ -9,7 +9,7 @@ has() { command -v "$1" >/dev/null; }
 as_root() { if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi; }
 
 for program in apt-get node npm; do
-  has "$program" || { echo "$0: $program was not found. This script needs Debian or Ubuntu, and Node 20.19, or 22.12 or newer." >&2; exit 1; }
+  has "$program" || { echo "$0: $program was not found. This script needs Debian or Ubuntu, and Node 26 or newer." >&2; exit 1; }
 done
 
 # Debian's ZooKeeper, which the app must detect, and clients. Some tests run Java source files, which needs the JDK.

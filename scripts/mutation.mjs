@@ -10,8 +10,7 @@ import { AREAS } from './mutation/areas.mjs';
 import { findFunctionLines, wrapCallsInBlocks } from './mutation/guard-source.mjs';
 import { classifyMutant } from './mutation/score.mjs';
 
-/** Version 10 needs Node 22. */
-const STRYKER_VERSION = '9.6.1';
+const STRYKER_VERSION = '10.3.0';
 const COPIED = ['src', 'test', 'scripts', 'docs', 'resources', 'package.json', 'tsconfig.json', 'tsconfig.shared.json'];
 const root = join(import.meta.dirname, '..');
 const home = join(root, 'out', 'mutation');

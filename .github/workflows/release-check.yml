@@ -42,7 +42,7 @@ jobs:
           fetch-depth: ${{ matrix.part == 'compare' && '0' || '1' }}
       - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
-          node-version: '20.19'
+          node-version: 26
       - uses: ./.github/actions/prepare-linux
       - run: scripts/install-prerequisites.sh ${{ startsWith(matrix.part, 'products/') && '--products' || '' }}
       - name: Allow the capture tests to run tcpdump without root

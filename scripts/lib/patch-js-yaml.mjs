@@ -44,7 +44,7 @@ const CHANGES = [
     to: 'function checkPrintable(state, start, end) { return;',
   },
   {
-    reason: 'In Node 20, each spread gives the state a new shape, which halves the speed.',
+    reason: 'Each spread gives the state a new shape, which slows the parser.',
     from: '\t\t...DEFAULT_PARSER_OPTIONS,\n\t\t...options,\n\t\tinput:',
     to: '\t\tmaxDepth: options.maxDepth,\n\t\tinput:',
   },

@@ -51,7 +51,7 @@ export async function buildSimulator(outDir, faultPatches = []) {
       ssr: join(root, ENTRY),
       outDir,
       emptyOutDir: false,
-      target: 'node20',
+      target: 'node26',
       minify: false,
       rollupOptions: { output: { entryFileNames: 'sim.mjs', codeSplitting: false } },
     },

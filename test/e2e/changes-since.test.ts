@@ -115,7 +115,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
 
   async function expectFiveChanges(page: Page): Promise<void> {
     const changes = { 'app.yaml': '2 settings', flag: 'Data', added: 'Created', gone: 'Deleted', locked: 'ACL' };
-    for (const [name, text] of Object.entries(changes)) await getDifferenceRow(page, name).getByText(text).first().waitFor();
+    for (const [name, text] of Object.entries(changes))
+      await getDifferenceRow(page, name).getByText(text).first().waitFor();
     expect(await readRows(page, 'Differences')).toHaveLength(7);
   }
 

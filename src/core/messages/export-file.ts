@@ -66,9 +66,6 @@ export const exportFileMessages = defineMessages('exportFile', {
   corruptZstd: 'the zstd data is corrupt after byte {offset}',
   corruptCompression: 'the {format} data is corrupt ({detail})',
   truncatedCompression: 'the file is truncated: unexpected end of {format} data',
-  cannotReadZstd:
-    'zstd requires Node.js 22.15 or later, but this is version {version}. Decompress the file first, or use gzip',
-  cannotWriteZstd: 'zstd requires Node.js 22.15 or later, but this is version {version}. Use gzip instead',
   exists: '{file} already exists',
   createdMeanwhile: 'another process created {file} during the export, so the export was saved as {partial}',
   concurrentExport: 'another export is also writing to {file}. Wait for it to finish, or use another file name',

@@ -9,7 +9,6 @@
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { setNativeCrc32 } from '../../core/base/checksum.ts';
-import { createDeferred } from '../../core/base/deferred.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { getErrorMessage } from '../../core/base/error-info.ts';
 import { escapeControlCharacters, toSingleLine } from '../../core/model/display-escape.ts';
@@ -101,34 +100,34 @@ async function runServer(
   const { config, ensemble } = configuration;
   if (ensemble === null) logger.log('info', 'running in standalone mode');
   checkDigestAlgorithm(config);
-  const stopped = createDeferred<typeof STOP>();
-  const stop = (): void => stopped.settle(STOP);
-  const failed = createDeferred<unknown>();
+  const stopped = Promise.withResolvers<typeof STOP>();
+  const stop = (): void => stopped.resolve(STOP);
+  const failed = Promise.withResolvers<unknown>();
   const dataDir = resolve(config.dataDir);
   // The recording's file is opened under the lock, whose socket may already have a request by then.
-  const opened = createDeferred<OpenRecording>();
+  const opened = Promise.withResolvers<OpenRecording>();
   const onRequest = commandLine.recordsSessions
     ? (line: string) => opened.promise.then(({ recorder }) => answerSessionSocketRequest(recorder, line))
     : undefined;
   const directories = await openDataDirectories(dataDir, resolve(config.dataLogDir), stop, onRequest);
   const recording = onRequest && (await openRecording(dataDir, logger));
-  if (recording !== undefined) opened.settle(recording);
+  if (recording !== undefined) opened.resolve(recording);
   const recorder = recording?.recorder;
   warnAboutRelativeDirs(config, logger);
   const audit = openAudit(config, dirname(directories.logDirectory), logger);
   try {
-    const served = createDeferred<void>();
+    const served = Promise.withResolvers<void>();
     const jaas = await readJaasConfig(config);
     const server = await startServer(
       configuration,
       jaas,
       { directories, logger, audit, recorder, line: commandLine },
-      { onFailure: failed.settle, onServing: served.settle },
+      { onFailure: failed.resolve, onServing: served.resolve },
     );
     // Install the handlers before printing, because a script may stop the server as soon as it reads the first line.
     listenForShutdown(commandLine.exitWithParent, stop);
     process.stdout.write(formatWaitingForQuorumMessage(server, ensemble?.membership ?? null) ?? '');
-    if (ensemble === null) served.settle();
+    if (ensemble === null) served.resolve();
     void served.promise.then(() =>
       process.stdout.write(formatServerReadyMessage(server, directories.snapshotDirectory)),
     );

@@ -1,6 +1,6 @@
 /**
  * Keeps the code that V8 has compiled for the built chunks, so that the next start need not compile it again. Node's
- * own compile cache needs Node 22, and omits the functions that V8 compiles on their first call.
+ * own compile cache omits the functions that V8 compiles on their first call.
  */
 
 import {
@@ -18,7 +18,7 @@ import { basename, dirname, sep } from 'node:path';
 import { Script } from 'node:vm';
 import { crc32 } from 'node:zlib';
 
-/** These are `require.cache` and `require.extensions`. Node 20 has no other hook for CommonJS files. */
+/** These are `require.cache` and `require.extensions`. Node's module hooks cannot supply compiled code. */
 const { _cache: loadedModules, _extensions: extensions } = Module as unknown as {
   readonly _cache: Record<string, NodeJS.Module | undefined>;
   readonly _extensions: Record<'.js', (module: NodeJS.Module, file: string) => unknown>;

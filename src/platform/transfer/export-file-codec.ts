@@ -11,7 +11,7 @@ import {
   decompressChunk,
   type CompressedChunkFormat,
 } from './compressed-members.ts';
-import { requireNodeZstd, zstdExportFrameFormat } from './zstd-members.ts';
+import { zstdExportFrameFormat } from './zstd-members.ts';
 
 export interface ExportFileCodec {
   /** Decompresses and yields the content that an earlier export wrote to the file, as far as it can be reused. */
@@ -30,15 +30,9 @@ export interface ExportFileCodec {
   encode(parts: readonly Uint8Array[]): Promise<Uint8Array>;
 }
 
-/**
- * Returns the codec for a compression format.
- *
- * @throws UsageError with code FileFailed if this version of Node does not support the format.
- */
 export function getExportFileCodec(compression: ExportCompression): ExportFileCodec {
   if (compression === 'none') return plainCodec;
   if (compression === 'gzip') return createMemberCodec(gzipMemberFormat);
-  requireNodeZstd('write');
   return createMemberCodec(zstdExportFrameFormat);
 }
 

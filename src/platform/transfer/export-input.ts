@@ -2,7 +2,7 @@
 
 import type { FileHandle } from 'node:fs/promises';
 import { Readable, type Transform } from 'node:stream';
-import { createGunzip } from 'node:zlib';
+import { createGunzip, createZstdDecompress } from 'node:zlib';
 import { exportFileMessages } from '../../core/messages/export-file.ts';
 import { skipLeadingBytes } from '../../core/base/bytes.ts';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
@@ -15,7 +15,7 @@ import { createFolderInput } from './folder-input.ts';
 import { gzipMemberFormat } from './gzip-members.ts';
 import { listCompressedChunks, decompressChunk, type CompressedChunkFormat } from './compressed-members.ts';
 import { openRegularFile } from './regular-file.ts';
-import { requireNodeZstd, zstdExportFrameFormat } from './zstd-members.ts';
+import { zstdExportFrameFormat } from './zstd-members.ts';
 
 const GZIP_MAGIC = [0x1f, 0x8b];
 const ZSTD_MAGIC = [0x28, 0xb5, 0x2f, 0xfd];
@@ -62,15 +62,9 @@ export async function* readDecompressedChunks(
     } else if (startsWith(first, ZSTD_MAGIC)) {
       yield* skipLeadingBytes(
         from,
-        decompressStream(
-          handle,
-          requireNodeZstd('read').createDecompress({ chunkSize: FILE_READ_CHUNK_BYTES }),
-          'zstd',
-          0,
-        ),
+        decompressStream(handle, createZstdDecompress({ chunkSize: FILE_READ_CHUNK_BYTES }), 'zstd', 0),
       );
     } else if (startsWith(zstdExportFrameFormat.start, first)) {
-      requireNodeZstd('read');
       yield* skipLeadingBytes(from, readMembers(handle, 'zstd', isUnfinished));
     } else {
       yield* readFileHandleChunks(handle, Number.POSITIVE_INFINITY, from);

@@ -5,20 +5,11 @@
  */
 
 import { promisify } from 'node:util';
-import * as zlib from 'node:zlib';
-import type { Transform } from 'node:stream';
-import { exportFileMessages } from '../../core/messages/export-file.ts';
-import { UsageError } from '../../core/model/errors.ts';
+import { constants, zstdCompress, zstdDecompress } from 'node:zlib';
 import { getChunkHeaderSize, type CompressedChunkFormat } from './compressed-members.ts';
 
-interface NodeZstd {
-  readonly compress: (bytes: Uint8Array, options: { params: Record<number, number> }) => Promise<Uint8Array>;
-  readonly decompress: (bytes: Uint8Array, options: { maxOutputLength: number }) => Promise<Uint8Array>;
-  readonly createDecompress: (options: { chunkSize: number }) => Transform;
-}
-
-/** Enables the zstd parameter ZSTD_c_checksumFlag (201), so that a damaged frame is detected. */
-const WITH_CHECKSUM = { 201: 1 };
+const compress = promisify(zstdCompress);
+const decompress = promisify(zstdDecompress);
 
 /**
  * The header of a zstd skippable frame: the magic number 0x184D2A50, followed by the length of the frame's content (8
@@ -28,34 +19,9 @@ const SKIPPABLE_FRAME_HEADER = [0x50, 0x2a, 0x4d, 0x18, 8, 0, 0, 0];
 
 export const zstdExportFrameFormat: CompressedChunkFormat = {
   start: SKIPPABLE_FRAME_HEADER,
-  compress: (bytes) => requireNodeZstd('write').compress(bytes, { params: WITH_CHECKSUM }),
+  compress: (bytes) => compress(bytes, { params: { [constants.ZSTD_c_checksumFlag]: 1 } }),
   decompress: (member, plainBytes) =>
-    requireNodeZstd('read').decompress(member.subarray(getChunkHeaderSize(zstdExportFrameFormat)), {
+    decompress(member.subarray(getChunkHeaderSize(zstdExportFrameFormat)), {
       maxOutputLength: plainBytes + 1,
     }),
 };
-
-/** Whether this version of Node can read and write zstd. */
-export const isZstdSupported = 'zstdCompress' in zlib;
-
-/**
- * Returns Node's built-in zstd functions, which exist since Node 22.15 and 23.8. The type declarations that the build
- * uses do not have them yet.
- *
- * @throws UsageError if zstd is unavailable, with code BadExport for reading or FileFailed for writing.
- */
-export function requireNodeZstd(purpose: 'read' | 'write'): NodeZstd {
-  const { zstdCompress, zstdDecompress, createZstdDecompress } = zlib as unknown as Partial<
-    Record<string, (...args: never) => void>
-  >;
-  if (zstdCompress === undefined || zstdDecompress === undefined || createZstdDecompress === undefined) {
-    const version = process.versions.node;
-    if (purpose === 'read') throw new UsageError('BadExport', exportFileMessages.cannotReadZstd({ version }));
-    throw new UsageError('FileFailed', exportFileMessages.cannotWriteZstd({ version }));
-  }
-  return {
-    compress: promisify(zstdCompress) as NodeZstd['compress'],
-    decompress: promisify(zstdDecompress) as NodeZstd['decompress'],
-    createDecompress: createZstdDecompress as unknown as NodeZstd['createDecompress'],
-  };
-}

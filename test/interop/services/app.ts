@@ -88,7 +88,7 @@ export function startInteropApp(
 ): InteropTestApp {
   const stores: Record<string, DocumentStore> = {};
   const ports: TestBackendPorts = {
-    app: { version: '0.0.0', host: 'web', platform: process.platform, serversMayStay: true, zstd: true },
+    app: { version: '0.0.0', host: 'web', platform: process.platform, serversMayStay: true },
     openStore: openStore ?? ((name) => (stores[name] ??= createMemoryDocumentStore())),
     secrets: createMemorySecretStore(),
     localServers,

@@ -92,7 +92,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
     const tree = { url: 'v1', timeout: '30000' };
     const deploy = [...importFiles(tree), ...MIRROR];
     await check(deploy, { code: 2, error: 'AclNotAccepted' });
-    await check([...deploy, '--keep-going'], { code: 1, items: ['leave timeout aclNotStated', 'leave token writesFailed'] });
+    await check([...deploy, '--keep-going'], {
+      code: 1,
+      items: ['leave timeout aclNotStated', 'leave token writesFailed'],
+    });
     await check([...deploy, '--accept-acl'], {
       items: ['create timeout', 'remove token'],
       warnings: ['exposesValue'],

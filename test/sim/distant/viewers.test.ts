@@ -227,7 +227,7 @@ test("a viewer's route to a local ensemble reaches only that ensemble's servers"
   const directories: (string | undefined)[] = [];
   const viewers = createViewerServices(services, VIEWER_ACCESS, [], ({ localEnsembleDirectory }) => {
     directories.push(localEnsembleDirectory);
-    return { transport: services.graph.ports.transport, close: () => Promise.resolve() };
+    return { transport: services.graph.ports.transport, close: () => undefined };
   });
   const dispatcher = createCallDispatcher(viewers);
 

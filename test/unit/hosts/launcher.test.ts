@@ -159,15 +159,13 @@ function runWithNodeVersion(version: string) {
   return spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
 }
 
-test.each(['18.20.0', '20.18.3', '21.7.3', '22.11.0'])('a checkout rejects Node %s with one line', (version) => {
+test.each(['20.20.2', '22.14.0', '23.7.0'])('the launcher rejects Node %s with one line', (version) => {
   expect(runWithNodeVersion(version)).toMatchObject({
     status: 1,
-    stderr: `zooscope: Node 20.19, or 22.12 or later, is required, but this is Node ${version}. Upgrade Node\n`,
+    stderr: `zooscope: Node 26 or later is required, but this is Node ${version}. Upgrade Node\n`,
   });
 });
 
-test('a checkout runs on Node 22.12, and an installed package also on Node 21', () => {
-  expect(runWithNodeVersion('22.12.0').status).toBe(5);
-  rmSync(join(root, 'src'), { recursive: true });
-  expect([runWithNodeVersion('21.7.3').status, runWithNodeVersion('20.18.3').status]).toEqual([5, 1]);
+test.each(['22.15.0', '24.0.0', '26.0.0'])('the launcher runs on Node %s', (version) => {
+  expect(runWithNodeVersion(version).status).toBe(5);
 });

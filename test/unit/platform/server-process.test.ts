@@ -127,7 +127,7 @@ describe('a child process never outlives its parent', () => {
        setTimeout(() => { ${ending} }, 0);`,
     );
     const vite = new URL('../../../node_modules/vite/dist/node/index.js', import.meta.url).href;
-    // Node 20 cannot run TypeScript directly, so Vite's module runner loads the script.
+    // Node cannot strip all of our TypeScript, so Vite's module runner loads the script.
     const run = `const { createServer } = await import(${JSON.stringify(vite)});
       const vite = await createServer({ configFile: false, logLevel: 'silent', server: { middlewareMode: true, ws: false, watch: null }, optimizeDeps: { noDiscovery: true } });
       await vite.ssrLoadModule(${JSON.stringify(parent)});`;

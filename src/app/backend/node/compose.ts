@@ -33,7 +33,6 @@ import { createLocalSshEnvironment, createSshTunnelOpener } from '#platform/rout
 import { Trash } from '#platform/files/trash.ts';
 import { createNodeExportFiles } from '#platform/transfer/export-files.ts';
 import { createLogFolderOnDisk } from '#platform/transfer/log-folder.ts';
-import { isZstdSupported } from '#platform/transfer/zstd-members.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import type {
   ConnectionAccessSecrets,
@@ -240,7 +239,6 @@ function createPorts({
       host,
       platform: process.platform,
       serversMayStay: canServersOutliveApp(process.env),
-      zstd: isZstdSupported,
       ...(viewerAccess && { hasViewers: true }),
     },
     openStore: (name) => createJsonFileStore(join(dataDirectory, `${name}.json`)),

@@ -8,7 +8,6 @@
  */
 
 import type { Clock } from '#core/base/clock.ts';
-import { createDeferred, type Deferred } from '#core/base/deferred.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { parseConnectString } from '#core/client/connect-string.ts';
@@ -59,7 +58,7 @@ export class TargetBinding {
   /** The reads of the fingerprint, which run one after another. Null if there is none. */
   #reading: Promise<boolean> | null = null;
   /** Set from the end of a session until its successor has been compared with the fingerprint. */
-  #check: (Deferred<void> & { readonly acceptsOther: boolean }) | null = null;
+  #check: (PromiseWithResolvers<void> & { readonly acceptsOther: boolean }) | null = null;
   #unprovenSessions = 0;
 
   constructor(settings: SessionSettings, deps: TargetBindingDeps) {
@@ -141,13 +140,13 @@ export class TargetBinding {
   expectSession(isRequested: boolean): void {
     const acceptsOther = isRequested || this.#check?.acceptsOther === true;
     const replaced = this.#check;
-    if (this.#session !== null) this.#check = { ...createDeferred<void>(), acceptsOther };
-    void this.#check?.promise.then(() => replaced?.settle());
+    if (this.#session !== null) this.#check = { ...Promise.withResolvers<void>(), acceptsOther };
+    void this.#check?.promise.then(() => replaced?.resolve());
     if (isRequested) this.isReplaced = false;
   }
 
   onSessionEnded(): void {
-    this.#check?.settle();
+    this.#check?.resolve();
   }
 
   /** A check that a disconnection has interrupted starts again here. */
@@ -204,7 +203,7 @@ export class TargetBinding {
       this.#fingerprint = await readEnsembleFingerprint(client, usedPath, known).catch(ignoreRefusal);
     }
     if (check === this.#check) this.#check = null;
-    check?.settle();
+    check?.resolve();
     return !this.isReplaced;
   }
 

@@ -6,7 +6,6 @@
  * known server has replied (`candidate-probes.ts`).
  */
 
-import { createDeferred } from '#core/base/deferred.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { formatServer } from '#core/client/connect-string.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
@@ -163,7 +162,7 @@ export class EnsembleModel {
     const remembered = this.#discovered.filter(({ address }) => !addresses.some((each) => isSameServer(each, address)));
     const targets = [...addresses.map((address) => ({ address, isGuess: this.isGuess(address) })), ...remembered];
 
-    const { promise: firstStatus, settle: onStatus } = createDeferred<RespondingServer[]>();
+    const { promise: firstStatus, resolve: onStatus } = Promise.withResolvers<RespondingServer[]>();
     const [replies] = await Promise.all([
       mapServers(targets, request.signal, async (target) => {
         const reply = await request.query(target.address);

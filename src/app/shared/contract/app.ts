@@ -8,8 +8,6 @@ export const AppInfoSchema = v.object({
   version: v.string(),
   host: v.picklist(['electron', 'web']),
   platform: v.string(),
-  /** Whether this runtime can compress exports with zstd. */
-  zstd: v.boolean(),
   /** Whether local servers can keep running after the app exits. */
   serversMayStay: v.boolean(),
   /** The saved connection that was named on the command line. The UI opens it at startup. */

@@ -56,10 +56,10 @@ export function sendFrameInChunks(frame: unknown, send: (frame: unknown) => void
 
 /**
  * Frees the memory of a chunk, and ignores any other frame. Left to the garbage collector, the copies of the chunks
- * would trigger a full collection in the middle of the transfer. Node 20 has no `transfer`.
+ * would trigger a full collection in the middle of the transfer.
  */
 export function releaseChunk(frame: unknown): void {
-  if (isChunkFrame(frame)) (frame.bytes.buffer as { transfer?: (length: number) => unknown }).transfer?.(0);
+  if (isChunkFrame(frame)) (frame.bytes.buffer as ArrayBuffer).transfer(0);
 }
 
 /** Returns a function that receives what `sendFrameInChunks` sends, and passes each complete frame to `deliver`. */

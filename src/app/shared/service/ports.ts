@@ -211,8 +211,6 @@ export interface AppRuntimeInfo {
   readonly host: 'electron' | 'web';
   /** The value of `process.platform`. */
   readonly platform: string;
-  /** Whether this version of Node supports zstd compression. */
-  readonly zstd: boolean;
   /**
    * Whether local servers can keep running after the app exits. This is possible only if the app's executable still
    * exists after the exit.

@@ -30,10 +30,7 @@ export function addExportCommand(add: AddTransferCommand, dataDirOptions: readon
           'read the znodes one after another, and exit with 0 even if they change meanwhile',
         ),
         new Option('--gzip', 'compress with gzip (default if the file name ends with .gz)'),
-        new Option(
-          '--zstd',
-          'compress with zstd (default if the file name ends with .zst, requires Node.js 22.15 or later)',
-        ).conflicts('gzip'),
+        new Option('--zstd', 'compress with zstd (default if the file name ends with .zst)').conflicts('gzip'),
         createFormatOption(
           'dir writes a folder with a file for each znode, zkui writes path=name=value lines, and the others write a configuration file with a key for each znode. None keeps ACLs or create modes, and only dir keeps binary data',
           ['dir', 'zkui'],

@@ -6,7 +6,6 @@ import { isConfigFormat, suggestConfigFormat } from '#core/model/config-formats.
 import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
@@ -56,8 +55,6 @@ const connections = useConnectionsStore();
 /** A rate limit or an exclusion must not be hidden when the user returns from the preview. */
 const hasAdvancedValues = ref(false);
 onBeforeMount(() => (hasAdvancedValues.value = form.value.rate !== '' || form.value.exclude !== ''));
-const app = useAppStore();
-const compressions = computed(() => EXPORT_COMPRESSIONS.filter((value) => value !== 'zstd' || app.info?.zstd === true));
 watch(
   () => form.value.compression,
   (compression) => {
@@ -192,7 +189,7 @@ watch([fileToRead, () => form.value.config?.format], ([file, format], [previousF
       v-if="kind === 'export' && form.format !== 'dir'"
       v-model="form.compression"
       :label="t('transferForm.compression')"
-      :options="compressions.map((value) => ({ value, label: t(`transferForm.compressions.${value}`) }))"
+      :options="EXPORT_COMPRESSIONS.map((value) => ({ value, label: t(`transferForm.compressions.${value}`) }))"
     />
     <p v-if="infoText" class="info">{{ infoText }}</p>
     <ErrorNote v-if="fileFailure" :failure="fileFailure" :title="t('transferForm.badFile')" />

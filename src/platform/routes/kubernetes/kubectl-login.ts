@@ -3,7 +3,6 @@
  * then waits for the user. Some open a browser and print nothing.
  */
 
-import { createDeferred, type Deferred } from '#core/base/deferred.ts';
 import { kubernetesMessages } from '#core/messages/kubernetes.ts';
 import type { ProcessTree } from '../../processes/process-tree.ts';
 import { DialError } from '../dial.ts';
@@ -97,7 +96,7 @@ const isLoginFailure = (result: unknown): result is DialError =>
 export class KubectlLoginQueue {
   readonly #channels: LoginNoticeChannels;
   /** The process for which the others wait. `ended` resolves with the failure of its login, which they share. */
-  #turn: { readonly owner: WaitingKubectl; readonly ended: Deferred<DialError | null> } | null = null;
+  #turn: { readonly owner: WaitingKubectl; readonly ended: PromiseWithResolvers<DialError | null> } | null = null;
   #loginCount = 0;
   #concurrentUntilMs = -Infinity;
   /** After the user has cancelled a login, the route starts no other. */
@@ -122,7 +121,8 @@ export class KubectlLoginQueue {
   async #supervise<T>(context: string, { kubectl, result }: StartedKubectl<T>): Promise<T | DialError> {
     const earlierLogins = this.#loginCount;
     let hasClaimed = false;
-    const takeTurn = (): boolean => (this.#turn ??= { owner: kubectl, ended: createDeferred() }).owner === kubectl;
+    const takeTurn = (): boolean =>
+      (this.#turn ??= { owner: kubectl, ended: Promise.withResolvers() }).owner === kubectl;
     if (performance.now() >= this.#concurrentUntilMs) takeTurn();
     // Processes that have started concurrently can still find that their token has just expired.
     const claimLogin = (): boolean => {
@@ -145,7 +145,7 @@ export class KubectlLoginQueue {
   #endTurn(failure: DialError | null): void {
     if (failure === null) this.#concurrentUntilMs = performance.now() + CONCURRENT_START_MS;
     else if (failure.failure.code === 'KubeLogin' && this.#channels.ask !== undefined) this.#cancellation = failure;
-    this.#turn?.ended.settle(failure);
+    this.#turn?.ended.resolve(failure);
     this.#turn = null;
   }
 }

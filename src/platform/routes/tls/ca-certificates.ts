@@ -5,7 +5,7 @@
 
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { rootCertificates } from 'node:tls';
+import { getCACertificates, rootCertificates } from 'node:tls';
 import { decodeTextFileLeniently } from '#core/values/text-file.ts';
 import { isPem, readPem } from '../../key-files/pem.ts';
 import { waitForLoginEnvironment } from '../../processes/login-environment.ts';
@@ -21,9 +21,6 @@ const SYSTEM_CA_BUNDLES: readonly string[] = [
 
 /** In a desktop package, Electron deletes NODE_EXTRA_CA_CERTS. The launchers in build/bin copy it to the last name. */
 const CA_FILE_VARIABLES = ['SSL_CERT_FILE', 'NODE_EXTRA_CA_CERTS', 'ZOOSCOPE_NODE_EXTRA_CA_CERTS'];
-
-/** `getCACertificates` exists since Node 22.15. It also reads the certificate stores of Windows and macOS. */
-type TlsWithCaList = { readonly getCACertificates?: (of: 'system') => readonly string[] };
 
 let cached: Promise<readonly string[]> | null = null;
 
@@ -46,8 +43,8 @@ async function readAll(): Promise<readonly string[]> {
 }
 
 async function readSystemStore(): Promise<readonly string[]> {
-  const listed = ((await import('node:tls')) as TlsWithCaList).getCACertificates?.('system');
-  if (listed !== undefined && listed.length > 0) return listed;
+  const listed = getCACertificates('system');
+  if (listed.length > 0) return listed;
   for (const file of SYSTEM_CA_BUNDLES) {
     const found = await readCaFile(file);
     if (found.length > 0) return found;

@@ -16,7 +16,6 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import * as zlib from 'node:zlib';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { concatBytes } from '#core/base/bytes.ts';
@@ -47,7 +46,7 @@ const createRandomBytes = (length: number): Uint8Array => Uint8Array.from(random
 const areBytesEqual = (a: Uint8Array, b: Uint8Array): boolean => Buffer.compare(a, b) === 0;
 
 /** The compressions to test. zstd is included only if this Node version supports it. */
-const compressions = (['none', 'gzip', 'zstd'] as const).filter((kind) => kind !== 'zstd' || 'zstdCompress' in zlib);
+const compressions = ['none', 'gzip', 'zstd'] as const;
 
 describe.each(compressions)('an export file with compression %s', (compression) => {
   const output = (overwrite = false) => createFileExportOutput({ file, compression, overwrite });
@@ -136,7 +135,7 @@ describe.each(compressions)('an export file with compression %s', (compression) 
     expect(await readDecompressed(file)).toHaveLength(5);
   });
 
-  // On Windows, Node 20 cannot reuse the name of a deleted file that is still open, so the second export cannot start.
+  // On Windows, Node may not reuse the name of a deleted file that is still open, so the second export cannot start.
   posixTest('never mixes the content of two concurrent exports to the same path', async () => {
     const first = createRandomBytes(1_500_000);
     const second = createRandomBytes(1_200_000);
@@ -269,27 +268,16 @@ describe('an export input', () => {
   });
 
   describe('zstd', () => {
-    const hasZstd = compressions.includes('zstd');
-    const needsNewerNode = expect.stringContaining('zstd requires Node.js 22.15') as string;
-
-    test("is read from another tool's file if Node supports it, and otherwise fails with the required Node version", async () => {
+    test("is read from another tool's file", async () => {
       const path = join(folder, 'x');
       writeFileSync(path, Buffer.from([0x28, 0xb5, 0x2f, 0xfd, 0x20, 0x05, 0x29, 0x00, 0x00, ...Buffer.from('hello')]));
       const read = readAll(createFileExportInput(path).chunks());
-      if (hasZstd) expect(Buffer.from(await read).toString()).toBe('hello');
-      else await expect(read).rejects.toMatchObject({ code: 'BadExport', message: needsNewerNode });
+      expect(Buffer.from(await read).toString()).toBe('hello');
     });
 
-    test('is written and checked for damage if Node supports it, and otherwise fails with the required Node version', async () => {
+    test('is written and checked for damage', async () => {
       const path = join(folder, 'x');
       const options = { file: path, compression: 'zstd', overwrite: false } as const;
-      if (!hasZstd) {
-        expect(() => createFileExportOutput(options)).toThrow(
-          expect.objectContaining({ code: 'FileFailed', message: needsNewerNode }),
-        );
-        expect(existsSync(getPartialExportPath(path))).toBe(false);
-        return;
-      }
       const out = createFileExportOutput(options);
       await out.begin(0);
       await out.write(createRandomBytes(1_500_000));

@@ -35,7 +35,10 @@ const { job, spec, draft, resultKey, isRunning, isOutdated, failure, run } = use
 
 const { file, below, zxid } = evidence;
 const time = computed(() => formatChangeTime(evidence.atMs));
-const label = zxid === undefined ? { snapshot: t('changesSince.snapshotLabel', { time: formatChangeTime(evidence.atMs) }) } : { at: zxid };
+const label =
+  zxid === undefined
+    ? { snapshot: t('changesSince.snapshotLabel', { time: formatChangeTime(evidence.atMs) }) }
+    : { at: zxid };
 const a = { kind: 'file', file, below, ...label } as const;
 const b = { kind: 'live', connectionId, path } as const;
 const sides = computed((): [ComparisonSide, ComparisonSide] => [

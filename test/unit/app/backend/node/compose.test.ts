@@ -2,7 +2,6 @@
 
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import zlib from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '#core/base/logger.ts';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
@@ -62,7 +61,6 @@ describe('the composed app', () => {
       host: 'web',
       platform: process.platform,
       serversMayStay: true,
-      zstd: 'zstdCompress' in zlib,
       startProfileId: null,
     });
   });

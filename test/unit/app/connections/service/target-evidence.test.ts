@@ -5,7 +5,6 @@ import type { ConnectionProfile } from '#app/connections/contract/connections.ts
 import type { SessionSettings } from '#app/connections/service/session-settings.ts';
 import { TargetBinding } from '#app/connections/service/target-binding.ts';
 import { findTargetMismatch } from '#app/connections/service/target.ts';
-import { createDeferred } from '#core/base/deferred.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { compareWithFingerprint, type EnsembleFingerprint } from '#core/client/ensemble-fingerprint.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
@@ -127,10 +126,10 @@ describe('a bound connection', () => {
 
   test('does not adopt the result of a check whose session has been replaced', async () => {
     const { binding, connect, onUnproven } = await bind();
-    const reply = createDeferred<void>();
+    const reply = Promise.withResolvers<void>();
     await connect(createClient(OTHER, OTHER, () => reply.promise));
     await connect(createClient(OWN));
-    reply.settle();
+    reply.resolve();
     await flushAsyncWork();
     expect([binding.isReplaced, binding.pendingCheck]).toEqual([false, null]);
     expect(onUnproven).not.toHaveBeenCalled();
@@ -138,11 +137,11 @@ describe('a bound connection', () => {
 
   test('checks a session that opens while the fingerprint of the previous one is being read', async () => {
     const { binding, connect } = await bind();
-    const reply = createDeferred<void>();
+    const reply = Promise.withResolvers<void>();
     binding.onConnected(createClient(OWN, OWN, () => reply.promise));
     void binding.refresh();
     await connect(createClient(OTHER));
-    reply.settle();
+    reply.resolve();
     await flushAsyncWork();
     expect(binding.isReplaced).toBe(true);
   });

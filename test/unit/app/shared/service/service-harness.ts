@@ -373,7 +373,6 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
       host: options.host ?? 'web',
       platform: 'test',
       serversMayStay: options.serversMayStay ?? true,
-      zstd: true,
     },
     openStore: (name) => stores[name as StoreName],
     secrets,

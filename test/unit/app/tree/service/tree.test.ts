@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { createDeferred } from '#core/base/deferred.ts';
 import { Perms, type Acl } from '#core/model/acl.ts';
 import { flushAsyncWork } from '../../shared/service/fake-clock.ts';
 import { encodeJuteStringVector } from '../../shared/service/fake-zookeeper.ts';
@@ -184,14 +183,14 @@ describe('tree.stats', () => {
     const connectionId = await h.open();
     const paths = Array.from({ length: 500 }, (_, index) => `/a/n${index}`);
     for (const path of paths) h.ensemble.put(path);
-    const replies = createDeferred<void>();
+    const replies = Promise.withResolvers<void>();
     h.ensemble.before = () => replies.promise;
     const answered: string[] = [];
     h.client.requests.on(({ path, err }) => void (err === 0 && path?.startsWith('/a/') && answered.push(path)));
     const outcome = h.dispatcher.call('stats', 'tree.stats', { connectionId, paths });
     await flushAsyncWork();
     h.dispatcher.cancel('stats');
-    replies.settle();
+    replies.resolve();
     expect(await outcome).toMatchObject({ ok: false, failure: { kind: 'cancelled' } });
     await flushAsyncWork();
     expect(answered).toEqual([]);

@@ -8,6 +8,8 @@ test('an ensemble whose record stays has stopped once no server has been running
   const sockets = {
     listEnsembles: () => Promise.resolve([running]),
     send: () => Promise.resolve(null),
+    stampSaved: () => Promise.resolve(null),
+    readSaved: () => Promise.resolve(null),
     isRunning: ({ id }: { id: number }) => Promise.resolve(state.runningIds.includes(id)),
   };
   const ensemble = new RecordedEnsemble(

@@ -62,8 +62,6 @@ export const exportFile: BackendTranslations<typeof exportFileMessages> = {
     corruptZstd: 'zstd 数据在第 {offset} 字节之后已损坏',
     corruptCompression: '{format} 数据已损坏（{detail}）',
     truncatedCompression: '文件不完整：{format} 数据意外结束',
-    cannotReadZstd: 'zstd 需要 Node.js 22.15 或更高版本，当前版本为 {version}。请先解压文件，或改用 gzip',
-    cannotWriteZstd: 'zstd 需要 Node.js 22.15 或更高版本，当前版本为 {version}。请改用 gzip',
     exists: '{file} 已存在',
     createdMeanwhile: '导出期间其他进程创建了 {file}，因此导出内容已保存为 {partial}',
     concurrentExport: '另一个导出任务也在写入 {file}。请等待该任务完成，或使用其他文件名',
