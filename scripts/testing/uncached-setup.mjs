@@ -7,6 +7,6 @@
 export const uncachedGlobalSetup = {
   name: 'uncached-global-setup',
   configureVitest(context) {
-    context.experimental_defineCacheKeyGenerator(({ environment }) => (environment.name === '__vitest__' ? false : ''));
+    context.defineCacheKeyGenerator(({ environment }) => (environment.name === '__vitest__' ? false : ''));
   },
 };

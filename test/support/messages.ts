@@ -10,6 +10,7 @@ import type { TranslationOf } from '../../src/app/shared/view/i18n/message-types
 import '../../src/hosts/renderer/features.ts';
 import '../../src/features/log-analysis/view/messages.ts';
 import '../../src/app/acl/view/report/messages.ts';
+import '../../src/app/compare/view/changes/messages.ts';
 import '../../src/app/history/view/timeline-messages.ts';
 import '../../src/features/transfer/view/form-messages.ts';
 

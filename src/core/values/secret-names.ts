@@ -14,7 +14,7 @@ const SECRET_WORDS = [
 const SECRET_WORD = new RegExp(`(?:${SECRET_WORDS.map(({ source }) => source).join('|')})\\d{0,3}$`);
 /** Matches the parent in `api-keys.ann` or `jwt.key.current`. In Kafka's `key.converter`, the key is that of a record. */
 const PARENT_KEY =
-  /(?:api|app|auth|access|private|master|shared|licen[cs]e|sign|signing|encrypt|encryption|aes|rsa|hmac|jwt)[._-]?keys?\.(?!store)\w/i;
+  /(?:api|app|auth|access|private|master|shared|licen[cs]e|sign|signing|encrypt|encryption|aes|rsa|hmac|jwt)[._-]?keys?[._](?!store)\w/i;
 
 /** Turns `jwt.tokenHead` and `JWT_TOKEN_HEAD` into `jwt token head`. */
 export const toWords = (name: string): string =>

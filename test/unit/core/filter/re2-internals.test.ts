@@ -15,12 +15,12 @@ function readMethod(className: string, method: string): string | undefined {
 }
 
 test.each([
-  { className: 'DFA', method: 'run', follower: 'advanceDfa', hash: '69f61da7b327' },
+  { className: 'DFA', method: 'run', follower: 'advanceDfa', hash: '1cd38e411076' },
   { className: 'DFA', method: 'match', follower: 'testInSteps', hash: '6c2a6699b963' },
-  { className: 'Machine', method: 'match', follower: 'advanceNfa and runNfa', hash: '01cd69eda7e6' },
-  { className: 'RE2', method: 'executeEngine', follower: 'testInSteps and findInSteps', hash: '5abd65d422df' },
+  { className: 'Machine', method: 'match', follower: 'advanceNfa and runNfa', hash: '1d50782f3cc5' },
+  { className: 'RE2', method: 'executeEngine', follower: 'testInSteps and findInSteps', hash: '069210885974' },
   { className: 'RE2', method: 'doExecuteNFA', follower: 'runNfa', hash: '43b62ecf156c' },
-])('$className.$method of re2js is still the code that re2-engine.ts follows', (row) => {
+])('$method of $className in re2js is still the code that re2-engine.ts follows', (row) => {
   const source = readMethod(row.className, row.method);
   const advice = `re2js has changed ${row.className}.${row.method}. Make the same change to ${row.follower} in src/core/filter/re2-engine.ts, and then update the hash in this test`;
 

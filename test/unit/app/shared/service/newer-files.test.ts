@@ -40,8 +40,12 @@ const MESSAGE = /was written by a newer release, in format version 99\..*leaves 
 const NOTICE = { code: 'StoredDocumentNewer', message: expect.stringMatching(MESSAGE) as unknown };
 const SAMPLES = join(import.meta.dirname, '../../../../vectors/stored');
 
-/** Saving the settings of a backup needs only paths. */
-const BACKUP = { suggestArchive: (name) => `/backups/${name}`, normalizePath: (path) => path } as BackupPlatform;
+/** Saving the settings of a backup needs only paths, and an archive that does not exist yet. */
+const BACKUP = {
+  suggestArchive: (name) => `/backups/${name}`,
+  normalizePath: (path) => path,
+  describe: (archive) => Promise.reject(new Error(`no ${archive}`)),
+} as BackupPlatform;
 
 type StoreName = keyof ServiceHarness['stores'];
 

@@ -141,6 +141,7 @@ describe('searching the palette', () => {
       'openBackupArchive',
       'openFile',
       'exportNode',
+      'keepHistory',
     ]);
     expect(getInitialPaletteIndex(search('backup', []))).toBe(-1);
   });
