@@ -7,6 +7,7 @@ import { formatQuantity } from '#core/base/units.ts';
 import { existsSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { getErrorText, removeMessagePrefix, toEnglish, type MessageText } from '#core/base/keyed-message.ts';
 import type { Logger } from '#core/base/logger.ts';
 import { summarizeConnectionAccess } from '#app/connections/contract/access-summary.ts';
 import { getQualifiedProfileName } from '#app/connections/contract/profile-name.ts';
@@ -56,7 +57,7 @@ interface InputFile {
 }
 
 /**
- * @returns The exit code, which is 1 if an imported file contains an unusable connection.
+ * @returns The exit code, which is 1 if an import has skipped an unusable file or connection.
  * @throws UsageError if the command cannot be run.
  */
 export async function runConnectionsCommand(options: ConnectionsCommandOptions): Promise<number> {
@@ -171,11 +172,7 @@ const formatResultLine = (label: string, draft: ProfileDraft): string =>
   `${`${label} `.padEnd(10)}${toTableCells(draft).join('  ').trimEnd()}\n`;
 
 async function runImport(task: ConnectionImportArguments, deps: ImportDeps): Promise<number> {
-  const files = await readInputFiles(task.file);
-  if (task.file === null)
-    deps.stderr(
-      'zooscope: only the default locations of PrettyZoo and ZooInspector were searched. To import another file, specify its path\n',
-    );
+  const input = task.file === null ? null : await readInputFile(task.file);
   const lock = task.dryRun ? undefined : await acquireInstanceLock(deps.dataDirectory);
   if (lock === null)
     throw new UsageError(
@@ -183,12 +180,46 @@ async function runImport(task: ConnectionImportArguments, deps: ImportDeps): Pro
       'cannot import while the Zooscope app is running. Use "Import connections…" on its start page, or quit the app first',
     );
   try {
-    let unusable = 0;
-    for (const file of files) unusable += await importFile(file, task, deps);
+    const unusable = input === null ? await importFromOtherTools(task, deps) : await importFile(input, task, deps);
     return unusable === 0 ? 0 : 1;
   } finally {
     await lock?.release();
   }
+}
+
+/**
+ * Imports the files in the default locations of other tools. An unusable file does not affect the others.
+ *
+ * @returns The number of unusable files and connections.
+ * @throws UsageError if no file can be used.
+ */
+async function importFromOtherTools(task: ConnectionImportArguments, deps: ImportDeps): Promise<number> {
+  let unusable = 0;
+  function skipFile(file: string, problem: MessageText): void {
+    unusable++;
+    deps.stderr(`zooscope: skipped ${file}: ${toSingleLine(toEnglish(removeMessagePrefix(file, problem)))}\n`);
+  }
+
+  let importedFiles = 0;
+  for (const input of await findConnectionFilesOfOtherTools(localHomeDirectoryAccess, skipFile)) {
+    try {
+      unusable += await importFile(input, task, deps);
+      importedFiles++;
+    } catch (error) {
+      if (!(error instanceof UsageError && error.code === 'BadConnectionFile')) throw error;
+      skipFile(input.file, getErrorText(error));
+    }
+  }
+
+  if (importedFiles === 0)
+    throw new UsageError(
+      'FileFailed',
+      'no usable connection file was found in ~/.prettyZoo or ~/.zooinspector. Specify the file to import',
+    );
+  deps.stderr(
+    'zooscope: only the default locations of PrettyZoo and ZooInspector were searched. To import another file, specify its path\n',
+  );
+  return unusable;
 }
 
 /** @returns The number of unusable connections in the file. */
@@ -273,21 +304,13 @@ async function replaceCredentials(
   for (const draft of updates) await profiles.save(draft);
 }
 
-async function readInputFiles(file: string | null): Promise<InputFile[]> {
-  if (file === '-') return [{ file: 'standard input', bytes: await readStandardInput() }];
-  if (file !== null) {
-    const bytes = await localHomeDirectoryAccess.read(file, MAX_CONNECTION_FILE_BYTES).catch((error: unknown) => {
-      throw new UsageError('FileFailed', `${file}: ${(error as Error).message}`);
-    });
-    return [{ file, bytes }];
-  }
-  const found = await findConnectionFilesOfOtherTools(localHomeDirectoryAccess);
-  if (found.length === 0)
-    throw new UsageError(
-      'FileFailed',
-      'no connection files were found in ~/.prettyZoo or ~/.zooinspector. Specify the file to import',
-    );
-  return found;
+async function readInputFile(file: string): Promise<InputFile> {
+  if (file === '-') return { file: 'standard input', bytes: await readStandardInput() };
+
+  const bytes = await localHomeDirectoryAccess.read(file, MAX_CONNECTION_FILE_BYTES).catch((error: unknown) => {
+    throw new UsageError('FileFailed', `${file}: ${(error as Error).message}`);
+  });
+  return { file, bytes };
 }
 
 /**

@@ -1,5 +1,7 @@
 /** Finds the connection files of other tools. They are usually in hidden folders, which file dialogs do not show. */
 
+import { getErrorText, type MessageText } from '#core/base/keyed-message.ts';
+import { fileMessages } from '#core/messages/files.ts';
 import { MAX_CONNECTION_FILE_BYTES, type ConnectionFileSourceApp } from '../contract.ts';
 import type { HomeFolderFiles } from '#app/shared/service/access-ports.ts';
 
@@ -20,16 +22,26 @@ const KNOWN_LOCATIONS: readonly (readonly [ConnectionFileSourceApp, string])[] =
 /**
  * Finds the files in which other ZooKeeper tools, such as PrettyZoo, save their connections. Returns at most one file
  * per tool: the first one that can be read.
+ *
+ * @param onUnreadable Receives each file that may exist, but cannot be read.
  */
 export async function findConnectionFilesOfOtherTools(
   home: HomeFolderFiles | undefined,
+  onUnreadable?: (file: string, problem: MessageText) => void,
 ): Promise<OtherToolConnectionFile[]> {
   const found = new Map<ConnectionFileSourceApp, OtherToolConnectionFile>();
   for (const [tool, file] of KNOWN_LOCATIONS) {
-    const bytes = found.has(tool)
-      ? undefined
-      : await home?.read(file, MAX_CONNECTION_FILE_BYTES).catch(() => undefined);
-    if (bytes !== undefined) found.set(tool, { tool, file, bytes });
+    if (home === undefined || found.has(tool)) continue;
+
+    try {
+      found.set(tool, { tool, file, bytes: await home.read(file, MAX_CONNECTION_FILE_BYTES) });
+    } catch (error) {
+      const problem = getErrorText(error);
+      if (!isNotFound(problem)) onUnreadable?.(file, problem);
+    }
   }
   return [...found.values()];
 }
+
+const isNotFound = (problem: MessageText): boolean =>
+  typeof problem !== 'string' && problem.key === fileMessages.notFound().key;

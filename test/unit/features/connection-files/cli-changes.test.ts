@@ -1,6 +1,6 @@
 /** Tests `serve --connections-from-env`, `connections import --replace` and `connections remove`, on real files. */
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { silentLogger } from '#core/base/logger.ts';
@@ -217,5 +217,41 @@ describe('serve --connections-from-env', () => {
     }
     await app.close();
     expect(await (await start([])).call('sharing.list')).toMatchObject({ value: [prodId, testId] });
+  });
+});
+
+describe('an import from the default locations', () => {
+  const PRETTY_ZOO = '.prettyZoo/prettyZoo.cfg';
+  const importAll = () => run({ verb: 'import', file: null, dryRun: false, passwords: true });
+
+  beforeEach(() => {
+    for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, folder);
+    mkdirSync(join(folder, '.prettyZoo'));
+    writeFile('defaultConnectionSettings.cfg', 'hosts=zk1.invalid:2181');
+  });
+
+  test('does not report the files that do not exist', async () => {
+    expect(await importAll()).toBe(0);
+    expect(output).not.toContain('skipped');
+  });
+
+  test.each([
+    ['invalid JSON', '{"servers": [', 'the file contains invalid or truncated JSON'],
+    ['GBK', Buffer.from('{"servers":\n["\xc5\xe4"]}', 'latin1'), 'line 2: the text is not valid UTF-8'],
+    ['no connections', '{"servers": []}', 'the PrettyZoo file contains no connections'],
+    ['too many bytes', ' '.repeat(2 ** 21 + 1), 'the file exceeds the limit'],
+  ])("reports a file with %s, and imports the other tool's file", async (_what, content, problem) => {
+    writeFileSync(join(folder, PRETTY_ZOO), content);
+
+    expect(await importAll()).toBe(1);
+    expect(output).toContain(`skipped ~/${PRETTY_ZOO}: ${problem}`);
+    expect(await listSaved()).toMatchObject([{ connectString: 'zk1.invalid:2181' }]);
+  });
+
+  test('fails if no file can be used', async () => {
+    writeFile('defaultConnectionSettings.cfg', '{');
+
+    await expect(importAll()).rejects.toThrow('no usable connection file');
+    expect(output).toContain('skipped ~/defaultConnectionSettings.cfg');
   });
 });
