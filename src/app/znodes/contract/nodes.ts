@@ -124,7 +124,7 @@ export const RenamePreview = v.object({
   unreadable: CountSchema,
   /** The number of znodes whose ACL cannot be copied, because the server hides its digest hashes. */
   aclMasked: CountSchema,
-  /** Whether the rename fits in one transaction. Otherwise it needs a transfer job. */
+  /** Whether one transaction can make the rename. Otherwise it needs a transfer job. */
   isAtomic: v.boolean(),
   resetCounters: v.optional(ResetCounters),
 });

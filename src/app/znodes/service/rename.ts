@@ -15,7 +15,13 @@ import type { ActiveEnsembleConnection } from '../../connections/service/open-co
 import { getSessionIdentities } from '../../connections/service/identities.ts';
 import { scanForDeletion } from './delete-scan.ts';
 import { isUndeletableSystemPath } from './system-paths.ts';
-import { fitsInOneTransaction, readSmallSubtrees, toTransferChange, type SmallTransferDeps } from './small-transfer.ts';
+import {
+  blocksChildren,
+  fitsInOneTransaction,
+  readSmallSubtrees,
+  toTransferChange,
+  type SmallTransferDeps,
+} from './small-transfer.ts';
 import { needsJob, planTransferCounters, summarizeResetCounters } from './transfer-counters.ts';
 import { MAX_TRANSACTION_NODES } from '../../writes/core/transactions.ts';
 import { toWriteSession } from '../../writes/service/session.ts';
@@ -46,7 +52,10 @@ export async function previewRename(
     stat: { cversion, numChildren, version },
   }));
   const counters = planTransferCounters(connection, znodes, identities);
-  const isAtomic = fitsInOneTransaction(connection, scan) && !needsJob(connection, counters);
+  const isRestricted = znodes.some(
+    ({ acl, stat }) => acl !== null && blocksChildren(acl, stat.numChildren, identities),
+  );
+  const isAtomic = fitsInOneTransaction(connection, scan) && !needsJob(connection, counters) && !isRestricted;
   // The review of a job has its own warning.
   const lost = isAtomic ? counters.lost : [];
   const ephemeral = scan.planned.filter((node) => node.ephemeral);

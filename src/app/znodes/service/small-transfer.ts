@@ -6,6 +6,7 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import { getStatIfReadable } from '#core/client/znode-existence.ts';
 import { maskDigestHashes, widensAccess } from '#core/model/acl-comparison.ts';
+import type { Acl } from '#core/model/acl.ts';
 import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import { consoleCommandFormatters } from '#core/model/console-equivalent.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
@@ -125,16 +126,23 @@ export function toTransferChange(
   };
 }
 
+/**
+ * Whether a znode's ACL may keep one transaction from moving its children. The transaction needs CREATE on each new
+ * parent, and DELETE on each old one. A job can use a temporary ACL instead.
+ */
+export function blocksChildren(acl: readonly Acl[], numChildren: number, identities: SessionIdentities): boolean {
+  const permissions = getSessionPermissions(acl, identities);
+  return numChildren > 0 && !(permissions.create === true && permissions.delete === true);
+}
+
 function findZnodeWarning(
   { acl, aclMasked, kind, stat }: ZnodeBeforeImage,
   identities: SessionIdentities,
 ): TransferWarning | null {
   if (kind === 'ephemeral') return 'ephemeral';
   if (acl === null || aclMasked) return 'aclHidden';
-  // The transaction needs CREATE on each new parent, and its undo needs DELETE.
-  const permissions = getSessionPermissions(acl, identities);
-  const blocksChildren = stat.numChildren > 0 && !(permissions.create === true && permissions.delete === true);
-  return blocksChildren || findAclWarnings(null, acl, identities).length > 0 ? 'aclRestricts' : null;
+  if (blocksChildren(acl, stat.numChildren, identities)) return 'aclRestricts';
+  return findAclWarnings(null, acl, identities).length > 0 ? 'aclRestricts' : null;
 }
 
 /** Digest users are compared by name, because the parent's hashes may be hidden. */

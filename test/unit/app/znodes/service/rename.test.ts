@@ -110,3 +110,16 @@ test('a rename is rejected for an invalid target, an unreadable descendant or a 
   for (const name of ['a', 'b']) h.ensemble.put(`/t/heavy/${name}`, new Uint8Array(200_000));
   expect(await getErrorCode('/t/heavy', '/t/new')).toBe('TransactionTooLarge');
 });
+
+test.each([
+  ['CREATE', Perms.CREATE],
+  ['DELETE', Perms.DELETE],
+])('a rename needs a job if a parent grants no %s, but not if a leaf does', async (_name, permission) => {
+  const { h, connectionId } = await setUpTree();
+  const preview = () => h.call('node.renamePreview', { connectionId, path: '/t/a' });
+  h.ensemble.put('/t/a/sealed', '', [{ perms: Perms.ALL & ~permission, id: { scheme: 'world', id: 'anyone' } }]);
+  expect(await preview()).toMatchObject({ isAtomic: true });
+
+  h.ensemble.put('/t/a/sealed/child');
+  expect(await preview()).toMatchObject({ isAtomic: false });
+});

@@ -7,7 +7,7 @@ export const renameMessages = {
   atomic: 'Copies {n} {n|znode|znodes} and deletes the {n|original|originals} in one transaction.',
   fixedName: 'To use another name, cancel and rename again.',
   byJob:
-    'One transaction cannot hold this subtree with its counters and versions. A job will copy it, verify the copy and delete the original znodes. You will see a preview first.',
+    'This subtree cannot be renamed in one transaction, because of its size, ACLs, counters or versions. A job will copy it, verify the copy and delete the original znodes. You will see a preview first.',
   ephemerals: '{n} {n|descendant is|descendants are} ephemeral. {n|It|They} cannot be copied, and will be deleted.',
   ephemeralsStay:
     '{n} {n|descendant is|descendants are} ephemeral. {n|It|They} will remain at the old path, together with {n|its|their} ancestors.',
