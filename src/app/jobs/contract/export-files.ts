@@ -36,7 +36,7 @@ export const exportFileCommands = {
   /** Suggests an unused file name in the exports folder, based on the znode's name. */
   'files.suggestName': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), path: NodePathSchema }),
+    v.object({ connectionId: v.string(), path: NodePathSchema, redact: v.optional(v.boolean()) }),
     v.object({ file: v.string() }),
   ),
   /** Lists up to 200 files in the exports folder, newest first. */

@@ -1,8 +1,9 @@
-/** Reads the metadata of export files, and suggests names for new ones. */
+/** Reads the metadata of export files, and suggests and checks the names of new ones. */
 
 import { MS_PER_DAY } from '#core/base/units.ts';
 import { exportFileMessages } from '#core/messages/export-file.ts';
 import type { ExportFileSummary } from '../contract/export-files.ts';
+import type { TransferJobSpec } from '../contract/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { resolveEnteredPath } from '../../shared/service/entered-path.ts';
 import type { ExportFileSystem, TransferStorageAdapters } from '../../shared/service/ports.ts';
@@ -79,13 +80,30 @@ export async function suggestExportFileName(
   ensemble: string,
   path: string,
   wallMs: number,
+  isRedacted = false,
 ): Promise<string> {
-  const name = `${files.folder}/${formatExportFileStem(ensemble, path, wallMs)}`;
+  const name = `${files.folder}/${formatExportFileStem(ensemble, path, wallMs)}${isRedacted ? '-redacted' : ''}`;
   for (let i = 1; i <= MAX_NAME_ATTEMPTS; i++) {
     const file = `${name}${i === 1 ? '' : `-${i}`}.jsonl.gz`;
     if (!(await files.exists(file))) return file;
   }
   throw new UsageError('FileExists', exportFileMessages.noFreeName({ name }));
+}
+
+/**
+ * Refuses a name that is taken before the export becomes a job, so that its form can stay open. The job checks again.
+ *
+ * @throws UsageError FileExists
+ */
+export async function checkExportTarget(
+  files: ExportFileSystem,
+  { file: entered, format, compression, overwriteFile }: Extract<TransferJobSpec, { kind: 'export' }>,
+): Promise<void> {
+  if (overwriteFile) return;
+  const file = resolveEnteredPath(files, entered);
+
+  if (format === 'dir') await files.output({ file, format, compression, overwrite: false }).preview?.().begin(0);
+  else if (await files.exists(file)) throw new UsageError('FileExists', exportFileMessages.exists({ file }));
 }
 
 /** Returns a file name without an extension that describes an export. */

@@ -6,7 +6,7 @@ import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { NodeSourceRegistry } from '../../sources/service/source-registry.ts';
 import { readZnodeFromBothJobSides } from './node-difference.ts';
-import { readExportFileMetadata, suggestExportFileName } from './export-info.ts';
+import { checkExportTarget, readExportFileMetadata, suggestExportFileName } from './export-info.ts';
 import type { JobService } from './job-service.ts';
 import { parsePlanFile } from './plan-file.ts';
 import { formatReviewPlan, type CreateDryRunFn } from './review-plans.ts';
@@ -37,13 +37,14 @@ export function createJobHandlers(
   const { files, tools } = ports.transfer;
   return {
     ...createPlanHandlers(service, sources, ports),
-    'jobs.read': ({ work, dryRun, nodesPerSecondMax = null }) => {
+    'jobs.read': async ({ work, dryRun, nodesPerSecondMax = null }) => {
       const reads = work.kind === 'export' || work.kind === 'compare';
       if (!reads && !dryRun)
         throw new UsageError(
           'InvalidParams',
           `dryRun: ${work.kind} jobs modify znodes and must be started with jobs.write`,
         );
+      if (work.kind === 'export' && !dryRun) await checkExportTarget(files, work);
       return service.start(sources.resolveJobSides(work), dryRun, nodesPerSecondMax);
     },
     'jobs.write': ({ connectionId, work, nodesPerSecondMax, selection }) => {
@@ -72,12 +73,13 @@ export function createJobHandlers(
       await service.setRate(jobId, nodesPerSecondMax);
       return {};
     },
-    'files.suggestName': async ({ connectionId, path }) => ({
+    'files.suggestName': async ({ connectionId, path, redact }) => ({
       file: await suggestExportFileName(
         files,
         sources.files.find(connectionId)?.state.name ?? connections.get(connectionId).profile.name,
         path,
         ports.clock.wallMs(),
+        redact,
       ),
     }),
     'files.list': async () => {

@@ -20,7 +20,13 @@ import ComparedSideSelect from './ComparedSideSelect.vue';
 import TransferFormFields from './TransferFormFields.vue';
 import ConnectionBadge from '#app/connections/view/ConnectionBadge.vue';
 import { parseJobRateLimit } from '#app/jobs/view/read-rate.ts';
-import { createTransferForm, buildTransferJobSpec, type TransferForm, type TransferFormKind } from './transfer-form.ts';
+import {
+  createTransferForm,
+  buildTransferJobSpec,
+  matchFileExtensionToCompression,
+  type TransferForm,
+  type TransferFormKind,
+} from './transfer-form.ts';
 import { useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-outcome-reporter.ts';
 
 const {
@@ -105,14 +111,20 @@ async function submit(): Promise<void> {
   await showJobResult(job, true);
 }
 
-if (kind === 'export') {
-  jobs.suggestFile(connectionId, path).then(
-    (file) => {
-      if (form.value.file === '') form.value.file = file;
-    },
-    () => undefined,
-  );
+let suggestedFile = '';
+
+/** Fills in the default name, unless the user has entered another one. */
+async function suggestFile(redact: boolean): Promise<void> {
+  const suggestion = await jobs.suggestFile(connectionId, path, redact).catch(() => null);
+  if (suggestion === null || redact !== form.value.redact) return;
+
+  const { file, compression } = form.value;
+  const isDefault = file === '' || file === matchFileExtensionToCompression(suggestedFile, compression);
+  if (isDefault) form.value.file = matchFileExtensionToCompression(suggestion, compression);
+  suggestedFile = suggestion;
 }
+
+if (kind === 'export') watch(() => form.value.redact, suggestFile, { immediate: true });
 </script>
 
 <template>

@@ -24,6 +24,7 @@ import {
   inferCompressionFromFileName,
   EXPORT_COMPRESSIONS,
   EXPORT_FORMATS,
+  suggestFormatFromFileName,
   suggestImportPaths,
   suggestTransferTargetPaths,
   matchFileExtensionToCompression,
@@ -78,6 +79,13 @@ watch(
     form.value.compression = inferCompressionFromFileName(file) ?? form.value.compression;
   },
 );
+
+/** The format never follows the name by itself, because only the default format keeps everything. */
+const suggestedFormat = computed(() => {
+  const { file, format, redact } = form.value;
+  const suggested = suggestFormatFromFileName(file);
+  return suggested === format || format === 'dir' || redact ? null : suggested;
+});
 
 const FILE_INFO_DEBOUNCE_MS = 200;
 const { result: info, failure: fileFailure, load, clear } = useRequest<ExportFileSummary>();
@@ -171,6 +179,12 @@ watch([fileToRead, () => form.value.config?.format], ([file, format], [previousF
         :label="t('transferForm.format')"
         :options="EXPORT_FORMATS.map((value) => ({ value, label: t(`transferForm.exportFormats.${value}`) }))"
       />
+      <div v-if="suggestedFormat" class="suggestions">
+        <span class="text-warning" role="status">{{ t('transferForm.otherExtension') }}</span>
+        <Button size="small" @click="form.format = suggestedFormat">{{
+          t('transferForm.useFormat', { format: t(`transferForm.exportFormats.${suggestedFormat}`) })
+        }}</Button>
+      </div>
       <p v-if="form.format !== 'zooscope'" class="info">
         {{ t(`transferForm.${isConfigFormat(form.format) ? 'config' : form.format}Limits`) }}
       </p>
@@ -273,6 +287,7 @@ watch([fileToRead, () => form.value.config?.format], ([file, format], [previousF
 .suggestions {
   display: flex;
   flex-wrap: wrap;
+  align-items: center;
   gap: var(--s-2);
   margin-top: calc(-1 * var(--s-1));
 }

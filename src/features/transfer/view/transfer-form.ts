@@ -3,7 +3,12 @@
 import type { StoredComparisonSide } from '#app/compare/view/extensions.ts';
 import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
 import { isInSubtree, joinPath, getZnodeName, describeInvalidPath } from '#core/model/znode-path.ts';
-import { CONFIG_FORMATS, isConfigFormat, type ConfigFileChoice } from '#core/model/config-formats.ts';
+import {
+  CONFIG_FORMATS,
+  isConfigFormat,
+  suggestConfigFormat,
+  type ConfigFileChoice,
+} from '#core/model/config-formats.ts';
 import { getBaseName } from '#app/jobs/view/job-display.ts';
 import type { TransferJobSpec } from '#app/jobs/view/stores/jobs.ts';
 import type { TransferSelectionEntry } from '#app/shared/view/base/selection-choices.ts';
@@ -163,6 +168,12 @@ export function inferCompressionFromFileName(file: string): TransferForm['compre
   return /\.(jsonl?|txt|ya?ml|properties)$/i.test(file.trim()) ? 'none' : null;
 }
 
+/** Returns the format that a file extension suggests, or null if it could be any format. */
+export function suggestFormatFromFileName(file: string): TransferForm['format'] | null {
+  const name = file.trim().replace(/\.(?:gz|zst)$/i, '');
+  return /\.jsonl$/i.test(name) ? 'zooscope' : suggestConfigFormat(name, true);
+}
+
 /** Changes the extension of a `.jsonl` file name to match the compression. Other names are returned unchanged. */
 export function matchFileExtensionToCompression(file: string, compression: TransferForm['compression']): string {
   return file.replace(
@@ -189,6 +200,8 @@ export function matchFileExtensionToFormat(
   format: TransferForm['format'],
   previous?: TransferForm['format'],
 ): string {
+  if (suggestFormatFromFileName(file) === format) return file;
+
   const suffix = isConfigFormat(previous) ? FORMAT_EXTENSIONS[previous] : null;
   const stem =
     suffix !== null && file.endsWith(suffix)

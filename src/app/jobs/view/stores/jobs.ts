@@ -105,8 +105,8 @@ const setRate = async (jobId: string, nodesPerSecondMax: number | null): Promise
  *
  * @throws ApiError if the call fails.
  */
-const suggestFile = async (connectionId: string, path: string): Promise<string> =>
-  (await getBackend().call('files.suggestName', { connectionId, path })).file;
+const suggestFile = async (connectionId: string, path: string, redact: boolean): Promise<string> =>
+  (await getBackend().call('files.suggestName', { connectionId, path, redact })).file;
 
 /** Returns the plan file of a review's selected rows. */
 const formatPlan = async (

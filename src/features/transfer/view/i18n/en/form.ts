@@ -10,6 +10,8 @@ export const transferFormMessages = {
     properties: 'Properties configuration',
     json: 'JSON configuration',
   },
+  otherExtension: 'The file extension suggests another format.',
+  useFormat: 'Use {format}',
   anyExport: 'Export or folder',
   configHint: 'Each key becomes a znode. New znodes get their parent’s ACL.',
   configLimits:

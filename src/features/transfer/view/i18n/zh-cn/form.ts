@@ -13,6 +13,8 @@ export const transferFormMessages: TranslationOf<typeof en.transferFormMessages>
     properties: 'Properties 配置文件',
     json: 'JSON 配置文件',
   },
+  otherExtension: '文件扩展名与所选格式不符。',
+  useFormat: '改用 {format}',
   anyExport: '导出文件或文件夹',
   configHint: '每个键对应一个节点。新节点继承父节点的 ACL。',
   configLimits: '每个节点对应一个键。文件不保存 ACL 和节点类型。二进制数据和根节点的数据会被跳过并列入报告。',
