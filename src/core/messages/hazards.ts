@@ -55,6 +55,8 @@ export const hazardMessages = defineMessages('hazard', {
   sourceChanged: 'The source keeps changing while it is read, as at {paths}, so the copy may miss or repeat znodes.',
   pathNotKept:
     'The file does not tell dots from slashes for {n} {n|znode|znodes}: {paths}. If such a znode is missing, an import creates its key at another path.',
+  quotedAsText:
+    'The type of {n} {n|key|keys} is unknown, so the file has text such as 0755 or no in quotes: {paths}. Remove the quotes where Spring should read a number or a boolean.',
   tableVersionReset:
     'ALTER will fail on a ClickHouse table, because its metadata znode will not have the version that is stored in {paths}.',
   lineEndings: 'Only the line endings of {n} {n|znode|znodes} change: {paths}.',
@@ -131,6 +133,7 @@ export const hazardLabels = defineMessages('hazardLabel', {
   incompleteBackup: 'incomplete backup',
   sourceChanged: 'changed while it was read',
   pathNotKept: 'path not kept',
+  quotedAsText: 'quoted as text',
   tableVersionReset: 'altered ClickHouse table',
   lineEndings: 'only line endings',
   temporaryAcl: 'temporary ACL',

@@ -91,6 +91,7 @@ const RULES = {
   privateField: INFORMS,
   flatKeys: INFORMS,
   pathNotKept: INFORMS,
+  quotedAsText: INFORMS,
   unequalTableVersions: { effect: 'stops', option: '--accept-table-version' },
   tableVersionReset: INFORMS,
   placeholders: { effect: 'informs', ignoresQuiet: true },

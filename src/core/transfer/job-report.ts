@@ -11,7 +11,13 @@ import { WriteHeapEstimate } from '../model/write-heap.ts';
 const BATCH_SIZE = 200;
 const MAX_WARNING_PATHS = 3;
 /** The user must check each stray file, and each znode with one of these warnings, so they name more paths. */
-const KINDS_TO_CHECK: readonly HazardKind[] = ['keptAsTyped', 'leftoverItem', 'secretReplaced', 'valueEmptied'];
+const KINDS_TO_CHECK: readonly HazardKind[] = [
+  'keptAsTyped',
+  'quotedAsText',
+  'leftoverItem',
+  'secretReplaced',
+  'valueEmptied',
+];
 const MAX_PATHS_TO_CHECK = 100;
 const MAX_DELETED_PATHS = 10;
 /** The maximum number of per-znode results in a job's log. Further results are only counted. */

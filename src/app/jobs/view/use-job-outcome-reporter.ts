@@ -24,6 +24,7 @@ const WARNINGS_NEEDING_ATTENTION: readonly HazardKind[] = [
   'unmatchedExclusion',
   'readOnlyServer',
   'pathNotKept',
+  'quotedAsText',
   'secretsMayRemain',
   'placeholders',
 ];

@@ -3,11 +3,12 @@
 import { decodeUtf8Strict, encodeUtf8 } from '../../base/utf8.ts';
 import { configFileMessages } from '../../messages/config-file.ts';
 import { UsageError } from '../../model/errors.ts';
+import type { HazardKind } from '../../model/hazards.ts';
 import { isInRelativeSubtree } from '../../model/relative-path.ts';
 import { PARTIAL_EXPORT_COMMENT } from '../format/layout.ts';
 import type { TextExportWriter } from '../format/text-writer.ts';
 import type { NodeRecord } from '../record.ts';
-import { formatJsonFile, formatPropertiesFile, formatYamlFile } from './format-text.ts';
+import { formatJsonFile, formatPropertiesFile, formatYamlFile, hasUnknownType } from './format-text.ts';
 import type { ConfigFormat } from '../../model/config-formats.ts';
 import { MAX_CONFIG_FILE_BYTES, MAX_CONFIG_ZNODES, splitPropertyName, toPropertyName } from './keys.ts';
 import { nestKeys, type ExportedKey } from './nest-keys.ts';
@@ -17,18 +18,18 @@ export class ConfigFileWriter implements TextExportWriter {
   readonly header = '';
   readonly #format: ConfigFormat;
   readonly #prefersAscii: boolean;
-  readonly #onPathNotKept: (path: string) => void;
+  readonly #warn: (kind: HazardKind, path: string) => void;
   /** The znodes in traversal order. A parent without data is a key only if none of its descendants is. */
   readonly #znodes: (ExportedKey & { readonly isOnlyParent: boolean })[] = [];
   readonly #names = new Set<string>();
   #hasDuplicates = false;
   #length = 0;
 
-  /** @param onPathNotKept Receives each znode that an import would create at another path, if it is missing. */
-  constructor(format: ConfigFormat, prefersAscii: boolean, onPathNotKept: (path: string) => void) {
+  /** @param warn Receives each znode whose path or type the file may not keep. */
+  constructor(format: ConfigFormat, prefersAscii: boolean, warn: (kind: HazardKind, path: string) => void) {
     this.#format = format;
     this.#prefersAscii = prefersAscii;
-    this.#onPathNotKept = onPathNotKept;
+    this.#warn = warn;
   }
 
   add({ path, data }: NodeRecord, isParent: boolean): ReturnType<TextExportWriter['add']> {
@@ -52,7 +53,10 @@ export class ConfigFileWriter implements TextExportWriter {
   }
 
   end(isPartial: boolean): string {
-    const text = this.#formatKeys(this.#listKeys(), isPartial || this.#hasDuplicates);
+    const keys = this.#listKeys();
+    for (const key of keys) if (hasUnknownType(this.#format, key)) this.#warn('quotedAsText', key.path);
+
+    const text = this.#formatKeys(keys, isPartial || this.#hasDuplicates);
     // A larger file could not be imported or compared.
     assertSize(encodeUtf8(text).length);
     return text;
@@ -73,14 +77,14 @@ export class ConfigFileWriter implements TextExportWriter {
   #formatKeys(keys: readonly ExportedKey[], isPartial: boolean): string {
     const comment = isPartial ? `${PARTIAL_EXPORT_COMMENT}\n` : '';
     if (this.#format !== 'properties') {
-      const tree = nestKeys(keys, this.#onPathNotKept);
+      const tree = nestKeys(keys, (path) => this.#warn('pathNotKept', path));
       if (this.#format === 'yaml') return comment + formatYamlFile(tree, this.#prefersAscii);
       // JSON has no comments. An empty map is neither a property nor a znode.
       if (isPartial) tree.set(PARTIAL_EXPORT_COMMENT, new Map());
       return formatJsonFile(tree, this.#prefersAscii);
     }
     for (const { path } of keys)
-      if (splitPropertyName(toPropertyName(path)).join('/') !== path) this.#onPathNotKept(path);
+      if (splitPropertyName(toPropertyName(path)).join('/') !== path) this.#warn('pathNotKept', path);
     return comment + formatPropertiesFile(keys);
   }
 }

@@ -1,5 +1,7 @@
 /** Writes the text of configuration files. Both Zooscope and Spring read each value back unchanged. */
 
+import { findJsonSyntaxProblem } from '../../values/json-text.ts';
+import type { ConfigFormat } from '../../model/config-formats.ts';
 import { toPropertyName } from './keys.ts';
 import type { ConfigMap, ConfigValue, ExportedKey } from './nest-keys.ts';
 import { classifyPlainScalar } from './spring-scalars.ts';
@@ -11,6 +13,8 @@ const UNPRINTABLE = /[\0-\t\v-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g;
 const PLAIN_TEXT = /^(?:[\p{L}_/$][\p{L}\p{N} _./@${}:=?&,+*()[\]-]*|\d+[a-zA-Z]{1,2})$/u;
 /** Other programs read a longer number as a double, and lose digits. */
 const MAX_NUMBER_LENGTH = 15;
+/** Matches the end of `hosts[0][1]`. */
+const LIST_INDEXES = /(?:\[\d+\])+$/;
 const PROPERTIES_ESCAPES: Readonly<Record<string, string>> = { '\t': '\\t', '\n': '\\n', '\r': '\\r', '\f': '\\f' };
 
 const escapeUnit = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
@@ -18,6 +22,19 @@ const quote = (text: string, isAscii: boolean): string =>
   JSON.stringify(text).replace(isAscii ? NON_ASCII : UNPRINTABLE, escapeUnit);
 const isLiteral = (text: string): boolean =>
   text.length <= MAX_NUMBER_LENGTH && !text.includes('E') && classifyPlainScalar(text) === 'canonical';
+
+/**
+ * Whether the file quotes a name or a value that Spring would convert without the quotes, such as `0755` or `no`. A
+ * znode does not record whether its text had quotes in the file that was imported.
+ */
+export function hasUnknownType(format: ConfigFormat, { path, value }: ExportedKey): boolean {
+  const isConverted = (text: string): boolean => classifyPlainScalar(text) === 'converted';
+  const hasConvertedValue = value !== null && isConverted(value);
+
+  if (format === 'json') return hasConvertedValue && findJsonSyntaxProblem(value) === null;
+  if (format === 'properties') return false;
+  return hasConvertedValue || path.split('/').some((name) => isConverted(name.replace(LIST_INDEXES, '')));
+}
 
 /** The file is ASCII, because Spring reads it as Latin-1 and most editors as UTF-8. */
 export function formatPropertiesFile(keys: readonly ExportedKey[]): string {

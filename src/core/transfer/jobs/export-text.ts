@@ -84,8 +84,8 @@ async function finish({ meter }: TransferJobRun, to: ExportOutput): Promise<void
 
 function createWriter(run: TransferJobRun, { from, to, format }: ExportSpec): TextExportWriter {
   if (isConfigFormat(format))
-    return new ConfigFileWriter(format, to.prefersAscii === true, (path) =>
-      run.report.warn('pathNotKept', toAbsolutePath(from.path, path)),
+    return new ConfigFileWriter(format, to.prefersAscii === true, (kind, path) =>
+      run.report.warn(kind, toAbsolutePath(from.path, path)),
     );
   return {
     // The header has no timestamp, so that a git diff of the file shows only changed znodes.

@@ -97,6 +97,18 @@ test('an export has lists, unquoted numbers and readable text', async () => {
   });
 });
 
+test('an export names the keys that it quotes, although they may have been numbers or booleans', async () => {
+  const app = createApp();
+  const ordinary = 'port: 2181\nratio: 0.5\nsafe: true\nname: "null"\nid: 1234567890123456789\n';
+  await app.import(toFile('yaml', `${ordinary}a: 1_000_000\nb: 0755\nc: no\nd: 1.10\non: [push]\n`));
+  const listWarnings = async (format: ConfigFormat) => (await app.export(format)).end.warnings ?? [];
+
+  const paths = ['/app/a', '/app/b', '/app/c', '/app/d', '/app/on[0]'];
+  expect(await listWarnings('yaml')).toEqual([{ kind: 'quotedAsText', count: 5, paths }]);
+  expect(await listWarnings('json')).toEqual([{ kind: 'quotedAsText', count: 1, paths: ['/app/d'] }]);
+  expect(await listWarnings('properties')).toEqual([]);
+});
+
 test('an export names the znodes whose path the file does not keep', async () => {
   const app = createApp(Object.entries({ a: 'v', 'a/b': 'v', 'c.d': 'v' }));
   expect((await app.export('yaml')).end.warnings).toEqual([{ kind: 'pathNotKept', count: 1, paths: ['/app/a/b'] }]);

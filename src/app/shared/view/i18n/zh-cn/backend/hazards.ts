@@ -40,6 +40,8 @@ export const hazard: BackendTranslations<typeof hazardMessages> = {
     sourceChanged: '来源在读取期间不断变化（例如 {paths}），因此副本可能遗漏或重复节点。',
     pathNotKept:
       '文件无法区分 {n} 个节点路径中的点和斜杠：{paths}。如果导入时这些节点不存在，对应的键会创建在其他路径。',
+    quotedAsText:
+      '无法确定 {n} 个键的类型，因此文件中的 0755、no 等文本加了引号：{paths}。如果 Spring 应将其读作数字或布尔值，请去掉引号。',
     tableVersionReset: 'ClickHouse 表将无法执行 ALTER：其 metadata 节点的版本号将与 {paths} 中保存的值不一致。',
     lineEndings: '{n} 个节点仅换行符发生变化：{paths}。',
     temporaryAcl:
@@ -109,6 +111,7 @@ export const hazardLabel: BackendTranslations<typeof hazardLabels> = {
     incompleteBackup: '备份不完整',
     sourceChanged: '读取期间发生了变化',
     pathNotKept: '未保留路径',
+    quotedAsText: '已按文本加引号',
     tableVersionReset: '执行过 ALTER 的 ClickHouse 表',
     lineEndings: '仅换行符不同',
     temporaryAcl: '临时 ACL',
