@@ -7,6 +7,7 @@ import { configFileMessages } from '../../messages/config-file.ts';
 import { exportFileMessages } from '../../messages/export-file.ts';
 import { escapeForDisplay } from '../../model/display-escape.ts';
 import { getInvalidPathText } from '../../model/znode-path.ts';
+import { isSpringProfileKey } from '../../values/fields/item-names.ts';
 import { decodePropertiesFile, decodeTextFile } from '../../values/text-file.ts';
 import { createBadExportError, PARTIAL_EXPORT_COMMENT } from '../format/layout.ts';
 import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
@@ -24,8 +25,6 @@ import { readJsonKeys } from './read-json.ts';
 import { readPropertiesDocuments } from './read-properties.ts';
 
 const MAX_NAMED_DOCUMENTS = 20;
-/** The second form is that of Spring Boot before 2.4. */
-const PROFILE_KEY = /^spring\.(?:config\.activate\.on-?profile|profiles)(?:\[\d+\])?$/i;
 const CONDITION_KEY = /^spring\.config\.activate[.[]/i;
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
@@ -86,7 +85,7 @@ async function readBytes(input: ExportInput): Promise<Uint8Array> {
 }
 
 function toDocument(keys: readonly ConfigKey[]): ConfigDocument {
-  const profiles = keys.flatMap(({ names, value }) => (value && PROFILE_KEY.test(names.join('.')) ? value : []));
+  const profiles = keys.flatMap(({ names, value }) => (value && isSpringProfileKey(names.join('.')) ? value : []));
   const isConditional = profiles.length > 0 || keys.some(({ names }) => CONDITION_KEY.test(names.join('.')));
   return { line: keys[0]?.line ?? 0, profile: profiles.join(', ') || null, isConditional, keys };
 }

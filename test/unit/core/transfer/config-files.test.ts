@@ -134,6 +134,7 @@ test('a properties file may be in Latin-1, and its comments in any encoding', as
 
 test.each([
   ['yaml', '---\na: 1\n---\n---\nspring.config.activate.on-profile: [prod, eu]\na: 2\n', 'line 5, profile prod, eu'],
+  ['yaml', 'a: 1\n---\nspring.config.activate.on_profile: prod\na: 2\n', 'line 3, profile prod'],
   ['properties', 'x=1\na=1\n#---\nspring.profiles=prod\na=2\n', 'line 4, profile prod'],
 ] as const)('a %s file with several documents is read only if one is chosen', async (format, text, second) => {
   await expect(read(format, text)).rejects.toThrow(`, 2 (${second}). Choose one with --document`);

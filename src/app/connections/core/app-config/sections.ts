@@ -3,6 +3,7 @@
  * `zookeeper.node[0].host`, and their lines.
  */
 
+import { isSpringProfileKey } from '#core/values/fields/item-names.ts';
 import { splitPropertyDocuments } from '#core/values/properties-text.ts';
 import { LocatedText, type ParsedDocuments, type SyntaxProblem } from './documents.ts';
 import { ENSEMBLE_KEYS, MENTIONS_ZOOKEEPER } from './ensemble-keys.ts';
@@ -40,7 +41,6 @@ interface TreeScope {
 const MAX_DEPTH = 50;
 /** YAML aliases can describe a tree that is far larger than the text. */
 const MAX_TREE_NODES = 500_000;
-const PROFILE_NAME = /^spring\.(?:profiles|config\.activate\.on-profile)$/;
 /** Matches the variables of a container, such as `services.app.environment`. */
 const ENVIRONMENT_PATH = /(?:^|\.)(?:environment|Env)$/;
 const CLICKHOUSE_KEEPER_PATH = /(?:^|\.)(?:zoo)?keeper$/;
@@ -114,7 +114,7 @@ class SectionReader implements SectionList {
       } else if (document instanceof LocatedText)
         this.#addLines(document.text, { ...scope, lineOffset: lineOffset + document.line - 1 });
       else this.#addTree(document, '', scope, 0);
-      const profile = out.find(({ name }) => PROFILE_NAME.test(name))?.value;
+      const profile = out.find(({ name }) => isSpringProfileKey(name))?.value;
       const section = this.#getSection(
         profile === undefined ? scope.label : join(label, profile, '/'),
         profile !== undefined,

@@ -3,7 +3,7 @@
  * same item, or it would receive the other side's changes. So only a name, or all of its scalars, identify an item.
  */
 
-import { DOCUMENT_NAME, ITEM_NAME_FIELDS } from '#core/values/fields/item-names.ts';
+import { isDocumentNameKey, ITEM_NAME_FIELDS } from '#core/values/fields/item-names.ts';
 import { getFingerprint, groupBy } from '#core/values/fields/meaning.ts';
 import { listPathSteps, XML_CONTENT_KEY, type Field } from '#core/values/fields/model.ts';
 import { mapSides, type Sides } from './conflict.ts';
@@ -48,7 +48,7 @@ const toLabel = (item: Field, scalars: readonly NamedScalar[]): string =>
 function findItemName(item: Field): string {
   const isDocument = item.path.length === 0;
   if (isDocument) {
-    const names = listNestedScalars(item).filter(([path]) => DOCUMENT_NAME.test(path));
+    const names = listNestedScalars(item).filter(([path]) => isDocumentNameKey(path));
     return toLabel(item, names);
   }
 

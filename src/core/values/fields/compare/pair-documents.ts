@@ -1,6 +1,6 @@
 /** Pairs the documents of two texts. Their order decides which one overrides another, so it must be the same. */
 
-import { DOCUMENT_NAME } from '../item-names.ts';
+import { isDocumentNameKey } from '../item-names.ts';
 import { groupBy } from '../meaning.ts';
 import { isEmptyDocument, listChildFields, type Field } from '../model.ts';
 import { flattenMap } from './flat-map.ts';
@@ -27,7 +27,7 @@ function omitEmptyDocuments(documents: readonly Field[]): readonly Field[] {
 function describeDocument(root: Field) {
   const settings = root.kind === 'map' ? [...flattenMap(root, { id: '', key: '' }, true).settings.values()] : [];
   const names = settings
-    .filter(({ key }) => DOCUMENT_NAME.test(key))
+    .filter(({ key }) => isDocumentNameKey(key))
     .sort((a, b) => (a.key < b.key ? -1 : 1))
     .flatMap(({ entry }) => [entry.value, ...listChildFields(entry.value)])
     .flatMap((field) => (field.kind === 'scalar' ? [field.value] : []));

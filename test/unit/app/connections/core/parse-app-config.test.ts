@@ -111,9 +111,9 @@ test('a placeholder takes its value from the environment, and a default or a mis
 });
 
 describe('several ensembles', () => {
-  test('are listed for each Spring profile that changes the address', () => {
+  test.each(['on-profile', 'onProfile'])('are listed for each Spring profile that changes the address (%s)', (key) => {
     const base = `zk.name: dev\ndubbo.registry.address: zookeeper://\${zk.name}:2181`;
-    const profile = (name: string): string => `\n---\nspring.config.activate.on-profile: ${name}\n`;
+    const profile = (name: string): string => `\n---\nspring.config.activate.${key}: ${name}\n`;
     expect(listEnsembles(`${base}${profile('test')}a: b${profile('prod')}zk.name: prod`)).toEqual([
       'dubbo.registry.address dev:2181',
       'prod/dubbo.registry.address prod:2181',

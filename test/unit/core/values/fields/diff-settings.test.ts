@@ -71,6 +71,11 @@ describe('comparing settings', () => {
     expect(compare('a: 1 # note\nb: 2\n', 'a: 3\n').formattingDiffers).toBe(true);
   });
 
+  it.each(['onProfile', 'on_profile', 'ON-PROFILE', 'on-profile[0]'])('names a Spring document by %s', (key) => {
+    const render = (value: string) => `a: 1\n---\nspring.config.activate:\n  ${key}: prod\na: ${value}`;
+    expect(compare(render('2'), render('3')).differences).toMatchObject([{ key: 'a', document: { name: 'prod' } }]);
+  });
+
   it('gives the document, the type and the range of each value', () => {
     const render = (value: string) => `a: 1\n---\nspring.profiles: prod\na: ${value}`;
     expect(compare(render('"x"'), render('2')).differences).toMatchObject([
@@ -105,6 +110,11 @@ describe('comparing settings', () => {
     ['alias', 'a: &x 1\nb: *x', 'a: 1'],
     ['documents', 'a: 1\n---\na: 2', 'a: 1'],
     ['documents', 'a: 1\n---\nspring.profiles: test', 'a: 1\n---\nspring.profiles: prod'],
+    [
+      'documents',
+      'a: 1\n---\nspring.config.activate.onProfile: dev',
+      'a: 1\n---\nspring.config.activate.onProfile: prod',
+    ],
     ['documents', 'a: 1\n---\nb: 1', 'b: 1\n---\na: 1'],
     ['otherSyntax', 'a: 1', 'a=1'],
     ['severalPairs', 'a=1 b=2', 'a=2 b=2'],
