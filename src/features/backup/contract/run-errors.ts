@@ -33,6 +33,7 @@ export const backupRunErrors = defineMessages('backupRun', {
   archiveNotEncrypted: '{archive} is not encrypted. For an encrypted backup, specify a new folder',
   folderNotEmpty: '{archive} is neither empty nor a backup archive. Specify a new or empty folder',
   archiveInSource: "{archive} is among the server's own files. Specify a folder outside its data directory",
+  archiveNotFolder: '{archive} is a file, or its path leads through one. Specify a folder',
   locked: 'another backup is writing to {archive}. Stop that run, or back up to another folder',
   lockedByHost:
     'a backup on {host} is writing to {archive}. Stop that run; if it was killed, try again in {seconds} seconds',

@@ -26,7 +26,6 @@ import {
 import type { ArchiveStore, CheckDepth, PendingFile } from '../core/store.ts';
 import {
   DATA_FOLDER,
-  findManifest,
   formatManifest,
   inspectManifest,
   listDataFolders,
@@ -35,7 +34,8 @@ import {
   readManifest,
   readManifestFile,
 } from './archive-documents.ts';
-import { LEASE_FILE, lockArchive, type ArchiveLock } from './archive-lock.ts';
+import { hasForeignFiles, LEFTOVER_PATTERN } from './archive-folder.ts';
+import { lockArchive, type ArchiveLock } from './archive-lock.ts';
 import {
   giveToArchiveOwner,
   OWNER_ONLY_FOLDER,
@@ -52,9 +52,6 @@ const MANIFEST_FILES = [MANIFEST_FILE, MANIFEST_COPY_FILE];
 const RESERVE_FILE = 'reserve';
 const MIN_RESERVE_BYTES = 64 * 1024;
 const RESERVE_BYTES_PER_FILE = 1024;
-const LEFTOVER_PATTERN = /^(?:partial-[\w-]+|(?:manifest(?:\.copy)?\.json|status\.json|lease)\.new-\d+)$/;
-/** The entries that a folder may have before it becomes an archive. */
-const HARMLESS_ENTRIES = ['lost+found', '.DS_Store', 'instance.sock', LEASE_FILE];
 
 const remove = (path: string): Promise<void> => rm(path, { recursive: true, force: true }).catch(() => undefined);
 const listFolders = (manifest: Manifest): Set<string> =>
@@ -128,10 +125,7 @@ export class DiskArchiveStore implements ArchiveStore {
     const { archive, source } = options;
     let lock: ArchiveLock | undefined;
     try {
-      const names = await readdir(archive).catch(() => []);
-      const isEmpty = names.every((name) => HARMLESS_ENTRIES.includes(name) || LEFTOVER_PATTERN.test(name));
-      if (!isEmpty && (await findManifest(archive)) === null)
-        throw new UsageError('FileExists', errors.folderNotEmpty({ archive }));
+      if (await hasForeignFiles(archive)) throw new UsageError('FileExists', errors.folderNotEmpty({ archive }));
       lock = await lockArchive(archive, writeWithReserve, options.onStop);
       await giveToArchiveOwner(archive, join(archive, 'instance.sock'));
       const { manifest: found, problem, newerFolders } = await inspectManifest(archive);

@@ -9,6 +9,7 @@ import { describeArchive } from '../core/archive-overview.ts';
 import type { BackupPlatform } from '../service/ports.ts';
 import { createBackupFeature } from '../service/register.ts';
 import { readArchiveState } from './archive-documents.ts';
+import { checkArchiveFolder } from './archive-folder.ts';
 import { createArchiveEncryption } from './encryption.ts';
 import { generateKeyFile } from './generate-key.ts';
 import { setArchiveIdentityFile } from './register-archive-format.ts';
@@ -39,6 +40,7 @@ const createBackupPlatform = ({
     if (!isAbsolute(expanded)) throw new UsageError('BadFileName', backupSetupErrors.notAbsolute({ path }));
     return resolve(expanded);
   },
+  checkArchiveFolder,
   checkRecipient: async (recipient) => void (await createArchiveEncryption([recipient], false)),
   generateKey: generateKeyFile,
   async describe(archive) {

@@ -25,6 +25,7 @@ import {
   readVerificationRecord,
   STATUS_FILE,
 } from './archive-documents.ts';
+import { checkArchivePath } from './archive-folder.ts';
 import { DiskArchiveStore } from './archive-store.ts';
 import { startAutomaticVerification } from './automatic-verification.ts';
 import { createArchiveEncryption, type ArchiveEncryption } from './encryption.ts';
@@ -60,8 +61,7 @@ function getRemainingPauseMs(source: BackupSource, status: RunStatus | null): nu
 
 /** Fails early for a mistyped source, so that it leaves no empty archive behind. */
 async function checkBeforeStart({ archive, source, signal, follow }: BackupRun): Promise<void> {
-  if (/[\\/]version-2(?:[\\/]|$)/.test(archive))
-    throw new UsageError('BadFileName', errors.archiveInSource({ archive }));
+  await checkArchivePath(archive);
   const newerFile = await describeNewerDocument(archive, STATUS_FILE);
   if (newerFile !== null) throw new UsageError('BadDataDirectory', newerFile);
   if ('list' in source && (await findManifest(archive)) === null && (await source.list(signal)).files.length === 0)

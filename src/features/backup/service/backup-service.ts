@@ -256,6 +256,7 @@ export class BackupService implements BackupArchiveLocator {
     const writer = (await profiles.list()).find(({ id }) => id === writerId);
     if (writer !== undefined && setup.kind !== 'external')
       throw new UsageError('BadOptions', errors.archiveInUse({ archive, name: writer.name }));
+    await platform.checkArchiveFolder(archive, setup.kind !== 'external');
     await this.#checkSubtree(setup);
     return setup;
   }

@@ -60,6 +60,11 @@ export interface BackupPlatform {
   getLocalDataDir(ensembleDirectory: string): string;
   /** @throws UsageError BadFileName if the path is not absolute. */
   normalizePath(path: string): string;
+  /**
+   * @param isWritten False if the archive belongs to another process, which may not have completed it yet.
+   * @throws UsageError if the path cannot be the folder of an archive.
+   */
+  checkArchiveFolder(archive: string, isWritten: boolean): Promise<void>;
   /** @throws UsageError if the text is neither an age public key nor a file of them. */
   checkRecipient(recipient: string): Promise<void>;
   /** Writes a private key to a new file outside the archive, and returns its public key. */

@@ -32,6 +32,7 @@ function startApp(backups = createMemoryDocumentStore(), profiles = createMemory
     adaptToHost: (command) => command,
     normalizePath: (path) => path,
     getLocalDataDir: unused,
+    checkArchiveFolder: async () => undefined,
     checkRecipient: unused,
     generateKey: unused,
     describe: async (archive) => (archive === '/of-shop' ? SHOP_ARCHIVE : null),

@@ -44,6 +44,7 @@ const SAMPLES = join(import.meta.dirname, '../../../../vectors/stored');
 const BACKUP = {
   suggestArchive: (name) => `/backups/${name}`,
   normalizePath: (path) => path,
+  checkArchiveFolder: async (_archive, _isWritten) => undefined,
   describe: (archive) => Promise.reject(new Error(`no ${archive}`)),
 } as BackupPlatform;
 

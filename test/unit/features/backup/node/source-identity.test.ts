@@ -24,7 +24,13 @@ async function setUp(counter: number, seconds: number) {
   const folder = createTemporaryDirectory();
   onTestFinished(() => removeTemporaryDirectory(folder));
   const { dataDir } = new ScriptedSource(folder);
-  const backup = { normalizePath: String, suggestArchive: () => '/archive', runWorker } as unknown as BackupPlatform;
+  const checkArchiveFolder = async () => undefined;
+  const backup = {
+    normalizePath: String,
+    suggestArchive: () => '/archive',
+    checkArchiveFolder,
+    runWorker,
+  } as unknown as BackupPlatform;
   const app = createServiceHarness({ backup });
   app.ensemble.put('/app');
   const setCreation = (path: string, czxid: bigint, ctime: number): void => {

@@ -33,6 +33,7 @@ export const backupRunTranslations: BackendTranslations<typeof backupRunErrors> 
     archiveNotEncrypted: '{archive} 未加密。如需加密备份，请指定新的文件夹',
     folderNotEmpty: '{archive} 既不是空文件夹，也不是备份归档。请指定新的或空的文件夹',
     archiveInSource: '{archive} 位于服务器自身的文件之中，请指定数据目录之外的文件夹',
+    archiveNotFolder: '{archive} 或其上级路径是一个文件，请指定文件夹',
     locked: '另一个备份正在写入 {archive}。请停止该备份，或备份到其他文件夹',
     lockedByHost: '{host} 上的备份正在写入 {archive}。请停止该备份；如果它已被强制终止，请在 {seconds} 秒后重试',
     lockLost: '另一个备份已接管 {archive}，本次运行已停止。每个归档只能运行一个备份',

@@ -1,0 +1,41 @@
+/** Decides whether a path can be the folder of an archive. A run and the saving of its settings apply the same rules. */
+
+import { readdir } from 'node:fs/promises';
+import { getSystemErrorCode } from '#core/base/error-info.ts';
+import { UsageError } from '#core/model/errors.ts';
+import { backupRunErrors as errors } from '../contract/run-errors.ts';
+import { findManifest } from './archive-documents.ts';
+import { LEASE_FILE } from './archive-lock.ts';
+
+export const LEFTOVER_PATTERN = /^(?:partial-[\w-]+|(?:manifest(?:\.copy)?\.json|status\.json|lease)\.new-\d+)$/;
+/** The entries that a folder may have before it becomes an archive. */
+const HARMLESS_ENTRIES = ['lost+found', '.DS_Store', 'instance.sock', LEASE_FILE];
+const SERVER_FOLDER = /[\\/]version-2(?:[\\/]|$)/;
+
+/** @throws UsageError BadFileName if the path is a file, is below one, or is among the files of a server. */
+export async function checkArchivePath(archive: string): Promise<void> {
+  if (SERVER_FOLDER.test(archive)) throw new UsageError('BadFileName', errors.archiveInSource({ archive }));
+
+  const errorCode = await readdir(archive).then(() => null, getSystemErrorCode);
+  if (errorCode === 'ENOTDIR') throw new UsageError('BadFileName', errors.archiveNotFolder({ archive }));
+}
+
+/**
+ * Whether a folder has files, but is not an archive.
+ *
+ * @throws UsageError if its manifest cannot be read.
+ */
+export async function hasForeignFiles(archive: string): Promise<boolean> {
+  const names = await readdir(archive).catch(() => []);
+  const isEmpty = names.every((name) => HARMLESS_ENTRIES.includes(name) || LEFTOVER_PATTERN.test(name));
+  return !isEmpty && (await findManifest(archive)) === null;
+}
+
+/** Implements `BackupPlatform.checkArchiveFolder`. */
+export async function checkArchiveFolder(archive: string, isWritten: boolean): Promise<void> {
+  await checkArchivePath(archive);
+
+  // The run reports an archive that cannot be read.
+  if (isWritten && (await hasForeignFiles(archive).catch(() => false)))
+    throw new UsageError('FileExists', errors.folderNotEmpty({ archive }));
+}
