@@ -17,7 +17,8 @@ export const fileMessages = defineMessages('file', {
   ioError: 'disk I/O error',
   tooManyOpen: 'too many open files',
   exceedsLimit: 'the file exceeds the limit of {max} bytes',
-  notUtf8: 'the text is not valid UTF-8 or has a NUL character. Save the file as UTF-8 without NULs',
+  notUtf8: 'the text is not valid UTF-8. Save the file as UTF-8',
+  hasNul: 'the text has a NUL character, as binary data and UTF-16 do. Save the file as UTF-8 without NULs',
   gzip: 'the file is compressed with gzip. Decompress it first',
   base64:
     'the file is encoded as base64, like a value in a Kubernetes secret. Decode it first, for example with base64 -d',

@@ -28,10 +28,14 @@ export const readByteOrderMark = (head: Uint8Array): MarkedEncoding | null => ge
  */
 export const decodeTextFileLeniently = (bytes: Uint8Array): string => createDecoder(bytes, false).decode(bytes);
 
+/** Returns the cause of the first damage in leniently decoded text. */
+const describeDamage = (text: string): KeyedMessage =>
+  DAMAGED_CHARACTER.exec(text)?.[0] === '\0' ? fileMessages.hasNul() : fileMessages.notUtf8();
+
 /** Returns the problem of the first damaged line in leniently decoded text, or null if there is none. */
 export function findDamagedLine(text: string): KeyedMessage | null {
   const index = text.split(/\r\n?|\n/).findIndex((line) => DAMAGED_CHARACTER.test(line));
-  return index < 0 ? null : fileMessages.atLine({ line: index + 1, problem: fileMessages.notUtf8() });
+  return index < 0 ? null : fileMessages.atLine({ line: index + 1, problem: describeDamage(text) });
 }
 
 /**
@@ -100,18 +104,19 @@ export async function openTextStream(chunks: AsyncIterable<Uint8Array>): Promise
  * Decodes a file as its chunks arrive.
  *
  * @param createError Returns the error to throw if the file is not text. It gets the text between the last yielded
- *   text and the damage.
+ *   text and the damage, and the cause.
  */
 export async function* decodeTextStream(
   { head, content }: TextStream,
-  createError: (validText: string) => Error,
+  createError: (validText: string, problem: KeyedMessage) => Error,
 ): AsyncGenerator<string> {
   const strict = createDecoder(head, true);
   // The strict decoder does not report where it fails.
   const lenient = createDecoder(head, false);
   const decode = (bytes: Uint8Array, stream: boolean): string => {
     const text = lenient.decode(bytes, { stream });
-    if (decodeOrNull(strict, bytes, stream) === null) throw createError(text.slice(0, text.search(DAMAGED_CHARACTER)));
+    if (decodeOrNull(strict, bytes, stream) === null)
+      throw createError(text.slice(0, text.search(DAMAGED_CHARACTER)), describeDamage(text));
     return text;
   };
 

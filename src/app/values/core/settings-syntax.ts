@@ -7,7 +7,18 @@ import { readPropertyLines, unescapeProperty } from '#core/values/properties-tex
 import { findYamlFault, type YamlErrorKind } from '#core/values/syntax/yaml-syntax.ts';
 
 export type SyntaxCause =
-  'tab' | 'indent' | 'colon' | 'comma' | 'trailingComma' | 'key' | 'value' | 'unclosed' | 'escape' | 'alias' | 'other';
+  | 'tab'
+  | 'indent'
+  | 'colon'
+  | 'comma'
+  | 'trailingComma'
+  | 'key'
+  | 'value'
+  | 'unclosed'
+  | 'escape'
+  | 'alias'
+  | 'noBreakSpace'
+  | 'other';
 
 export interface SettingsSyntaxProblem {
   readonly syntax: 'JSON' | 'YAML' | 'properties';
@@ -32,6 +43,7 @@ const CAUSES: Readonly<Record<JsonSyntaxErrorKind | YamlErrorKind, SyntaxCause>>
   string: 'escape',
   escape: 'escape',
   alias: 'alias',
+  noBreakSpace: 'noBreakSpace',
   trailing: 'other',
   fullWidth: 'other',
   deep: 'other',

@@ -5,7 +5,7 @@ import { createLineFinder } from '../../base/line-finder.ts';
 import { configFileMessages } from '../../messages/config-file.ts';
 import type { Field, MapField, ScalarField } from '../../values/fields/model.ts';
 import { findAliasTargets, getKeyField, isMergeKey, listYamlNodes } from '../../values/fields/yaml/aliases.ts';
-import type { YamlErrorKind } from '../../values/fields/yaml/faults.ts';
+import { findNoBreakSpace, type YamlErrorKind } from '../../values/fields/yaml/faults.ts';
 import { MAVEN_PLACEHOLDER, parseYaml } from '../../values/fields/yaml/parse-yaml.ts';
 import { createBadExportError } from '../format/layout.ts';
 import { appendKey, assertZnodeCount, type ConfigKey } from './keys.ts';
@@ -17,7 +17,7 @@ const MAX_EXPANDED_COST = 64_000_000;
 const NODE_COST = 50;
 const MAX_MERGE_DEPTH = 100;
 
-const FAULT_DETAILS: Readonly<Record<Exclude<YamlErrorKind, 'alias' | 'deep'>, string>> = {
+const FAULT_DETAILS: Readonly<Record<Exclude<YamlErrorKind, 'alias' | 'deep' | 'noBreakSpace'>, string>> = {
   indent: 'the indentation does not match the lines above',
   tab: 'indent with spaces, not with tabs',
   colon: 'unexpected ": ". Check the indentation, or put the value in quotes',
@@ -43,12 +43,19 @@ export function readYamlDocuments(text: string): ConfigKey[][] {
   const { documents, fault } = parseYaml(text);
   if (fault !== undefined) throw createBadExportError(findLine(fault.at), describeFault(fault.fault));
 
+  // A document in which a no-break space follows each key is valid YAML, but only one long scalar.
+  for (const root of documents) {
+    const found = root.kind === 'scalar' ? findNoBreakSpace(text, root.range.start) : null;
+    if (found !== null) throw createBadExportError(findLine(found.at), describeFault(found.fault));
+  }
+
   const flattener = new YamlFlattener(findLine);
   return documents.map((root) => flattener.flatten(root));
 }
 
 function describeFault(kind: YamlErrorKind): KeyedMessage {
   if (kind === 'alias') return configFileMessages.unknownAlias();
+  if (kind === 'noBreakSpace') return configFileMessages.noBreakSpace();
   if (kind === 'deep') return configFileMessages.tooComplex();
   return configFileMessages.invalidYaml({ detail: FAULT_DETAILS[kind] });
 }

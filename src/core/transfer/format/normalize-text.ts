@@ -5,6 +5,7 @@
  */
 
 import { concatBytes } from '../../base/bytes.ts';
+import type { KeyedMessage } from '../../base/keyed-message.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { explainFileConversion } from '../../values/file-conversion.ts';
 import { decodeTextStream, openTextStream } from '../../values/text-file.ts';
@@ -40,7 +41,8 @@ async function* transcodeToUtf8(chunks: AsyncIterable<Uint8Array>, onChange?: ()
   if (stream.encoding !== null) onChange?.();
   if (stream.encoding === null || stream.encoding === 'utf-8') return yield* stream.content;
 
-  const createError = (): Error => new InvalidExportTextError(0, explainFileConversion(stream.head) ?? undefined);
+  const createError = (_validText: string, problem: KeyedMessage): Error =>
+    new InvalidExportTextError(0, explainFileConversion(stream.head) ?? problem);
   for await (const text of decodeTextStream(stream, createError)) yield encodeUtf8(text);
 }
 

@@ -5,6 +5,7 @@
 
 import { configFileMessages } from '../../messages/config-file.ts';
 import { exportFileMessages } from '../../messages/export-file.ts';
+import { fileMessages } from '../../messages/files.ts';
 import { concatBytes, EMPTY_BYTES } from '../../base/bytes.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { explainFileConversion, UNMARKED_UTF16_START } from '../../values/file-conversion.ts';
@@ -175,7 +176,7 @@ async function detectFormat(input: ExportInput): Promise<DetectedExportFormat | 
   if (normalized.length === 0)
     throw createBadExportError(0, named === null ? exportFileMessages.empty() : configFileMessages.noKeys());
   const text = decodeUtf8(normalized).trimStart();
-  if (UNMARKED_UTF16_START.test(text)) throw new InvalidExportTextError(0);
+  if (UNMARKED_UTF16_START.test(text)) throw new InvalidExportTextError(0, fileMessages.hasNul());
 
   const thirdPartyFormat = detectThirdPartyJson(text);
   if (thirdPartyFormat !== null) return thirdPartyFormat;

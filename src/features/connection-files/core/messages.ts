@@ -14,6 +14,9 @@ export const connectionFileMessages = defineMessages('connectionFile', {
   unsupportedVersion: 'this release can read the connection file format only up to version {version}. Update Zooscope',
   invalidJson: 'the file contains invalid or truncated JSON',
   invalidJsonAtLine: 'the file contains invalid JSON at line {line}',
+  nonFiniteNumber: 'line {line} has NaN or Infinity, which JSON does not allow. Enter a number, or remove the setting',
+  noBreakSpace:
+    'line {line} has a no-break space (U+00A0), which JSON does not allow. Replace it with an ordinary space',
   invalidUnicodeEscape: 'the file contains an invalid Unicode escape. An escape must have four hexadecimal digits',
   alreadySaved: 'already saved as {name}',
   notMarkedAsProduction:

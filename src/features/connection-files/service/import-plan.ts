@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { connectionFileMessages } from '../core/messages.ts';
+import { findJsonSyntaxProblem } from '#core/values/json-text.ts';
 import { decodePropertiesFileLeniently, decodeTextFile, findDamagedLine } from '#core/values/text-file.ts';
 import { summarizeConnectionAccess } from '#app/connections/contract/access-summary.ts';
 import { usesTunnelOrProxy } from '#app/connections/contract/access.ts';
@@ -219,13 +220,23 @@ function unwrapJson(text: string): string | null {
 function parseJson(text: string): unknown {
   try {
     return JSON.parse(text.trimStart());
-  } catch (error) {
+  } catch {
     // Do not pass on the parser's message, because it quotes the file and may include passwords.
-    const position = /at position (\d+)/.exec(String(error))?.[1];
-    if (position === undefined) throw createBadConnectionFileError(connectionFileMessages.invalidJson());
-    const line = text.slice(0, text.length - text.trimStart().length + Number(position)).split('\n').length;
-    throw createBadConnectionFileError(connectionFileMessages.invalidJsonAtLine({ line }));
+    throw createBadConnectionFileError(describeInvalidJson(text));
   }
+}
+
+/** Python and Jackson can write these numbers, which JSON lacks. */
+const NON_FINITE_NUMBER = /^-?(?:NaN|Infinity)\b/;
+
+function describeInvalidJson(text: string): KeyedMessage {
+  const problem = findJsonSyntaxProblem(text);
+  if (problem === null || problem.fault === 'end') return connectionFileMessages.invalidJson();
+
+  const { line, at } = problem;
+  if (NON_FINITE_NUMBER.test(text.slice(at))) return connectionFileMessages.nonFiniteNumber({ line });
+  if (text.charAt(at) === '\u00a0') return connectionFileMessages.noBreakSpace({ line });
+  return connectionFileMessages.invalidJsonAtLine({ line });
 }
 
 /** Validates a connection of a file, as if none were saved yet. */

@@ -2,6 +2,7 @@
 
 import { createInterface } from 'node:readline';
 import { MAX_CONSOLE_INPUT_LENGTH } from '../contract.ts';
+import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { fileMessages } from '#core/messages/files.ts';
 import { tokenizeCommands } from '#core/model/command-tokenizer.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -28,9 +29,9 @@ async function* readScriptLines(name: string, chunks: AsyncIterable<Uint8Array>)
   let linesRead = 0;
   const splitLines = (text: string): string[] =>
     (pending + (endedWithCarriageReturn ? text.replace(/^\n/, '') : text)).split(/\r\n?|\n/);
-  const createEncodingError = (validText: string): UsageError => {
+  const createEncodingError = (validText: string, cause: KeyedMessage): UsageError => {
     const line = linesRead + splitLines(validText).length;
-    const problem = fileMessages.atLine({ line, problem: fileMessages.notUtf8() });
+    const problem = fileMessages.atLine({ line, problem: cause });
     const progress = linesRead === 0 ? 'No commands were run' : `The script was run only up to line ${linesRead}`;
     const advice = 'To write data in another encoding, load the data from a separate file with @FILE';
     return new UsageError('FileFailed', `${name}: ${problem.text}. ${progress}. ${advice}`);

@@ -47,6 +47,6 @@ export function detectLogContent(name: string, bytes: Buffer): LogContentType | 
 
   const encoding = readByteOrderMark(bytes) ?? 'utf-8';
   if (encoding !== 'utf-8') return encoding;
-  if (UNMARKED_UTF16_START.test(head)) return logInputErrors.converted({ name, cause: fileMessages.notUtf8() });
+  if (UNMARKED_UTF16_START.test(head)) return logInputErrors.converted({ name, cause: fileMessages.hasNul() });
   return isBinary(head) ? logInputErrors.binary({ name }) : 'text';
 }

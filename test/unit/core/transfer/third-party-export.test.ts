@@ -265,9 +265,7 @@ test('a zkui file with CR line endings has one znode on each line', async () => 
 test('invalid UTF-8 is rejected with the file and the line number', async () => {
   const bytes = Uint8Array.from([...encodeUtf8('/a=b=c\n/a=d='), 0xff, 0x0a]);
   await expect(open(bytes)).rejects.toMatchObject({
-    message: expect.stringMatching(
-      /^\S+: line 2: the text is not valid UTF-8 or has a NUL character\. Save the file as UTF-8 without NULs$/,
-    ),
+    message: expect.stringMatching(/^\S+: line 2: the text is not valid UTF-8\. Save the file as UTF-8$/),
   });
 });
 

@@ -16,7 +16,8 @@ import { decodeLabScriptFile } from '#features/lab/core/script/parse.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
 import { buildExportText, createInMemoryExportInput, createNodeRecord } from '../transfer/memory-export.ts';
 
-const NOT_UTF8 = 'the text is not valid UTF-8 or has a NUL character. Save the file as UTF-8 without NULs';
+const NOT_UTF8 = 'the text is not valid UTF-8. Save the file as UTF-8';
+const HAS_NUL = 'the text has a NUL character';
 const latin1 = (text: string): Uint8Array => Buffer.from(text, 'latin1');
 const gbk = (text: string): Uint8Array => encodeValueLayers(['gbk'], text);
 
@@ -102,7 +103,7 @@ describe("an application's configuration", () => {
 
   test('is refused in UTF-16 without a mark', () => {
     expect(parseAppConfigFile('a.properties', Buffer.from('zookeeper.connect=zk1:2181', 'utf16le'))).toEqual({
-      kind: 'notUtf8',
+      kind: 'hasNul',
     });
   });
 });
@@ -113,13 +114,13 @@ describe('an export', () => {
     validateExportFile({ ...createInMemoryExportInput(bytes), name: 'a.jsonl', edited }, tools, () => undefined);
 
   test.each([
-    ['Latin-1', Buffer.from(text, 'latin1')],
-    ['UTF-16LE without a mark', Buffer.from(text, 'utf16le')],
-    ['UTF-16BE without a mark', Buffer.from(text, 'utf16le').swap16()],
-    ['UTF-16 with a lone surrogate', Buffer.from(`\ufeff${text.replace('é', '\ud800')}`, 'utf16le')],
-  ])('in %s is refused by name, even as edited', async (_what, bytes) => {
+    ['Latin-1', Buffer.from(text, 'latin1'), NOT_UTF8],
+    ['UTF-16LE without a mark', Buffer.from(text, 'utf16le'), HAS_NUL],
+    ['UTF-16BE without a mark', Buffer.from(text, 'utf16le').swap16(), HAS_NUL],
+    ['UTF-16 with a lone surrogate', Buffer.from(`\ufeff${text.replace('é', '\ud800')}`, 'utf16le'), NOT_UTF8],
+  ])('in %s is refused by name, even as edited', async (_what, bytes, cause) => {
     for (const edited of [false, true])
-      await expect(validate(bytes, edited)).rejects.toThrow(new RegExp(`^a.jsonl: (line \\d: )?${NOT_UTF8}`));
+      await expect(validate(bytes, edited)).rejects.toThrow(new RegExp(`^a.jsonl: (line \\d: )?${cause}`));
   });
 
   test('with a UTF-8 mark and an invalid byte is refused with the line', async () => {

@@ -15,7 +15,10 @@ async function decodeByteByByte(bytes: Uint8Array): Promise<string> {
     for (const byte of bytes) yield Uint8Array.of(byte);
   }
   let text = '';
-  for await (const part of decodeTextStream(await openTextStream(readBytes()), () => new Error('not text')))
+  for await (const part of decodeTextStream(
+    await openTextStream(readBytes()),
+    (_validText, problem) => new Error(problem.text),
+  ))
     text += part;
   return text;
 }
@@ -34,17 +37,20 @@ test.each([
   expect(decodePropertiesFile(bytes, 'a.txt')).toEqual({ text, isLatin1: false });
 });
 
+const NOT_UTF8 = 'the text is not valid UTF-8. Save the file as UTF-8';
+const HAS_NUL = 'the text has a NUL character, as binary data and UTF-16 do. Save the file as UTF-8 without NULs';
+
 test.each([
-  ['Latin-1', Buffer.from(TEXT, 'latin1'), 2],
-  ['truncated UTF-8', Buffer.from('a\r\r订').subarray(0, -1), 3],
-  ['UTF-16 without a mark', utf16('port=1'), 1],
-  ['truncated UTF-16', utf16('\ufeffab').subarray(0, -1), 1],
-  ['UTF-8 with a NUL', Buffer.from('a\nb\0'), 2],
-  ['UTF-32', Buffer.from('fffe000061000000', 'hex'), 1],
-])('a file of %s is refused with its name and line', async (_what, bytes, line) => {
-  const message = `a.txt: line ${line}: the text is not valid UTF-8 or has a NUL character. Save the file as UTF-8 without NULs`;
-  expect(() => decodeTextFile(bytes, 'a.txt')).toThrow(message);
-  await expect(decodeByteByByte(bytes)).rejects.toThrow('not text');
+  ['Latin-1', Buffer.from(TEXT, 'latin1'), 2, NOT_UTF8],
+  ['GBK', Buffer.from('a\nb: \xc5\xe4\xd6\xc3', 'latin1'), 2, NOT_UTF8],
+  ['truncated UTF-8', Buffer.from('a\r\r订').subarray(0, -1), 3, NOT_UTF8],
+  ['UTF-16 without a mark', utf16('port=1'), 1, HAS_NUL],
+  ['truncated UTF-16', utf16('\ufeffab').subarray(0, -1), 1, NOT_UTF8],
+  ['UTF-8 with a NUL', Buffer.from('a\nb\0'), 2, HAS_NUL],
+  ['UTF-32', Buffer.from('fffe000061000000', 'hex'), 1, HAS_NUL],
+])('a file of %s is refused with its name, line and cause', async (_what, bytes, line, cause) => {
+  expect(() => decodeTextFile(bytes, 'a.txt')).toThrow(`a.txt: line ${line}: ${cause}`);
+  await expect(decodeByteByByte(bytes)).rejects.toThrow(cause);
 });
 
 describe('a properties file', () => {
@@ -64,6 +70,8 @@ describe('a properties file', () => {
     ['has a NUL', utf16(TEXT)],
     ['contradicts its mark', Buffer.from(`\xef\xbb\xbf${TEXT}`, 'latin1')],
   ])('that %s is refused', (_what, bytes) => {
-    expect(() => decodePropertiesFile(bytes, 'zoo.cfg')).toThrow(/^zoo\.cfg: line \d: the text is not valid UTF-8/);
+    expect(() => decodePropertiesFile(bytes, 'zoo.cfg')).toThrow(
+      /^zoo\.cfg: line \d: the text (?:is not valid UTF-8|has a NUL)/,
+    );
   });
 });

@@ -148,7 +148,7 @@ async function readConfigFile(
     throw new UsageError('FileFailed', `cannot read ${file}: ${getErrorMessage(error)}`);
   });
   const config = parseAppConfigFile(file, bytes, { env, skipsCandidates });
-  if (config.kind === 'notUtf8') throw new UsageError('BadOptions', prefixMessage(file, fileMessages.notUtf8()));
+  if (config.kind === 'hasNul') throw new UsageError('BadOptions', prefixMessage(file, fileMessages.hasNul()));
   if (!('ensembles' in config)) throw new UsageError('BadOptions', `${file} ${describeProblem(config)}`);
 
   const settings = await selectEnsemble(file, config, key, deps);

@@ -30,7 +30,7 @@ const MAX_ADDRESS_KEYS = 200;
 const PROPERTIES_FILE_NAME = /\.(?:properties|cfg)$/i;
 const NOTHING_FOUND = { kind: 'nothingFound' } as const;
 
-export type AppConfigProblem = SyntaxProblem | { readonly kind: 'tooLarge' | 'notUtf8' | 'nothingFound' };
+export type AppConfigProblem = SyntaxProblem | { readonly kind: 'tooLarge' | 'notUtf8' | 'hasNul' | 'nothingFound' };
 
 export type AppConfig =
   | AppConfigProblem
@@ -70,7 +70,7 @@ interface TextContext {
 export function parseAppConfigFile(name: string, bytes: Uint8Array, options?: AppConfigOptions): AppConfig {
   if (bytes.length > MAX_APP_CONFIG_BYTES) return { kind: 'tooLarge' };
   const text = PROPERTIES_FILE_NAME.test(name) ? decodePropertiesFileLeniently(bytes) : decodeTextFileLeniently(bytes);
-  if (text.includes('\0')) return { kind: 'notUtf8' };
+  if (text.includes('\0')) return { kind: 'hasNul' };
 
   const config = parseAppConfig(text, options);
   if (!('ensembles' in config)) return config;

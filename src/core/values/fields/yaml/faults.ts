@@ -4,7 +4,19 @@ import { COLLECTION_STYLE, EVENT_ID, SCALAR_STYLE, type Event, type ScalarEvent 
 import { findLineStart } from './block-range.ts';
 
 export type YamlErrorKind =
-  'indent' | 'tab' | 'colon' | 'key' | 'bracket' | 'quote' | 'comma' | 'escape' | 'alias' | 'start' | 'deep' | 'other';
+  | 'indent'
+  | 'tab'
+  | 'colon'
+  | 'key'
+  | 'bracket'
+  | 'quote'
+  | 'comma'
+  | 'escape'
+  | 'alias'
+  | 'start'
+  | 'deep'
+  | 'noBreakSpace'
+  | 'other';
 
 /** The first error for which an application would reject a text. It quotes nothing, because that could be a password. */
 export interface YamlFault {
@@ -18,6 +30,16 @@ interface ParserError {
   readonly reason: string;
   readonly position: number;
   readonly events: readonly Event[];
+}
+
+/** Matches a line up to the no-break space that follows the colon of its key, as in text from a web page. */
+const KEY_WITH_NO_BREAK_SPACE = /^[ \t-]*(?:"[^"\n]*"|'[^'\n]*'|[^\s"'#:-][^\n#:]*):(?=\u00a0)/;
+
+/** Returns a fault if a no-break space keeps the line at `offset` from being a key and its value. */
+export function findNoBreakSpace(text: string, offset: number): YamlFault | null {
+  const lineStart = findLineStart(text, offset);
+  const key = KEY_WITH_NO_BREAK_SPACE.exec(text.slice(lineStart))?.[0];
+  return key === undefined ? null : { fault: 'noBreakSpace', at: lineStart + key.length };
 }
 
 const findLastScalar = (events: readonly Event[]): ScalarEvent | undefined =>
@@ -43,7 +65,10 @@ export function describeYamlError(text: string, error: unknown): YamlFault {
   if (quote !== null) return { fault: 'quote', at: quote };
 
   const bracket = findOpenBracket(text, parserError.events);
-  return bracket === null ? describeBlockError(text, parserError) : describeFlowError(text, at, bracket);
+  if (bracket !== null) return describeFlowError(text, at, bracket);
+
+  const found = describeBlockError(text, parserError);
+  return findNoBreakSpace(text, found.at) ?? findNoBreakSpace(text, at) ?? found;
 }
 
 function findUnclosedQuote(text: string, { reason, position, events }: ParserError): number | null {

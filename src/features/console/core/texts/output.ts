@@ -221,6 +221,8 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
     'Line {line} of {path} is not valid {syntax}: a comma is missing or misplaced. Correct it with "edit".',
   'fieldSyntax.trailingComma':
     'Line {line} of {path} is not valid {syntax}: a comma precedes a closing bracket. Correct it with "edit".',
+  'fieldSyntax.noBreakSpace':
+    'Line {line} of {path} is not valid {syntax}: a no-break space (U+00A0) follows the key. Correct it with "edit".',
   'fieldSyntax.key': 'Line {line} of {path} is not valid {syntax}: a key is expected. Correct it with "edit".',
   'fieldSyntax.value':
     'Line {line} of {path} is not valid {syntax}: a value is missing, or needs quotes. Correct it with "edit".',

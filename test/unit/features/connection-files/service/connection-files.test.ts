@@ -264,6 +264,15 @@ test('an error in JSON below a comment names the line of the file', () => {
   expect(() => plan('# one\n# two\n{"servers":[] "x"}')).toThrow('line 3');
 });
 
+test.each([
+  ['NaN', 'line 2 has NaN or Infinity'],
+  ['-Infinity', 'line 2 has NaN or Infinity'],
+  ['\u00a01', 'line 2 has a no-break space'],
+  ['None', 'invalid JSON at line 2'],
+])('the JSON value %j is refused with its line', (value, message) => {
+  expect(() => plan(`{"servers":\n[{"timeout":${value}}]}`)).toThrow(message);
+});
+
 test('the variables of JSON with comments and trailing commas are read', () => {
   const text = `// Our tools
 {

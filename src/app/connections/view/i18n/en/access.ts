@@ -26,6 +26,7 @@ export const accessMessages = {
     syntax: 'Line {line} of {source} is not valid {format}. Correct it, or paste only the complete ZooKeeper section.',
     tooLarge: 'Cannot read {source}, because it is too large. Paste only the ZooKeeper section.',
     notUtf8: 'The text of {source} is not valid UTF-8. Save the file as UTF-8, or paste its text.',
+    hasNul: 'The text of {source} has a NUL character. Save the file as UTF-8, or paste its text.',
     unreadable: 'Cannot read {source}. Open the configuration in an editor and paste its text.',
   },
   takenUndo: 'Undo',

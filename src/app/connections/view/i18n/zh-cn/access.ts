@@ -27,6 +27,7 @@ export const accessMessages: TranslationOf<typeof en> = {
     nothingFound: '未在{source}中找到 ZooKeeper 地址。请按 host:port 格式输入服务器。',
     syntax: '{source}的第 {line} 行不是有效的 {format}。请修正，或只粘贴完整的 ZooKeeper 配置段。',
     tooLarge: '{source}过大，无法读取。请只粘贴 ZooKeeper 配置段。',
+    hasNul: '{source}的文本含有 NUL 字符。请将文件另存为 UTF-8，或粘贴其内容。',
     notUtf8: '{source}的文本不是有效的 UTF-8。请将文件另存为 UTF-8，或粘贴其内容。',
     unreadable: '无法读取{source}。请在编辑器中打开配置并粘贴其内容。',
   },

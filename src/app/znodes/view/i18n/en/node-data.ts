@@ -131,6 +131,7 @@ export const nodeDataTexts = {
     alias: 'this alias has no anchor. Put a value that starts with “*” in quotes',
     start: 'a value that starts with this character needs quotes',
     deep: 'nested too deeply',
+    noBreakSpace: 'this is a no-break space (U+00A0). Replace it with an ordinary space',
     other: 'this text is not valid YAML here',
   },
   badUnicodeEscape: '“\\u” needs four hexadecimal digits. Write a backslash as “\\\\”',

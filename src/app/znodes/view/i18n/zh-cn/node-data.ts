@@ -142,6 +142,7 @@ export const nodeDataTexts: TranslationOf<typeof en> = {
     alias: '别名没有对应的锚点，以“*”开头的值需要加引号',
     start: '以该字符开头的值需要加引号',
     deep: '嵌套过深',
+    noBreakSpace: '此处是不换行空格（U+00A0），请替换为普通空格',
     other: '此处不是有效的 YAML',
   },
   badUnicodeEscape: '“\\u”后面应为四位十六进制数字，反斜杠请写成“\\\\”',

@@ -15,6 +15,8 @@ export const connectionFile: BackendTranslations<typeof connectionFileMessages> 
     unsupportedVersion: '当前版本只能读取格式版本不高于 {version} 的连接文件。请升级 Zooscope',
     invalidJson: '文件中的 JSON 无效或不完整',
     invalidJsonAtLine: '文件第 {line} 行的 JSON 无效',
+    nonFiniteNumber: '第 {line} 行含有 JSON 不允许的 NaN 或 Infinity。请填写数字，或删除该配置项',
+    noBreakSpace: '第 {line} 行含有 JSON 不允许的不换行空格（U+00A0）。请替换为普通空格',
     invalidUnicodeEscape: '文件包含无效的 Unicode 转义序列。每个转义序列必须包含四位十六进制数字',
     alreadySaved: '该连接已存在，名称为 {name}',
     notMarkedAsProduction: '该连接在文件中标记为生产环境，但已保存的连接没有此标记。如需修改环境，请编辑已保存的连接',

@@ -191,6 +191,8 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'fieldSyntax.colon': '{path} 的第 {line} 行不是有效的 {syntax}：缺少冒号或冒号位置有误。请使用“edit”更正。',
     'fieldSyntax.comma': '{path} 的第 {line} 行不是有效的 {syntax}：缺少逗号或逗号位置有误。请使用“edit”更正。',
     'fieldSyntax.trailingComma': '{path} 的第 {line} 行不是有效的 {syntax}：右括号前有多余的逗号。请使用“edit”更正。',
+    'fieldSyntax.noBreakSpace':
+      '{path} 的第 {line} 行不是有效的 {syntax}：键后面是不换行空格（U+00A0）。请使用“edit”更正。',
     'fieldSyntax.key': '{path} 的第 {line} 行不是有效的 {syntax}：此处应为键。请使用“edit”更正。',
     'fieldSyntax.value': '{path} 的第 {line} 行不是有效的 {syntax}：缺少值，或值需要加引号。请使用“edit”更正。',
     'fieldSyntax.unclosed': '{path} 的第 {line} 行不是有效的 {syntax}：括号或引号未闭合。请使用“edit”更正。',

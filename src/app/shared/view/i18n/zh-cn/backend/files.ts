@@ -18,7 +18,8 @@ export const file: BackendTranslations<typeof fileMessages> = {
     ioError: '磁盘 I/O 错误',
     tooManyOpen: '打开的文件过多',
     exceedsLimit: '文件超过了 {max} 字节的上限',
-    notUtf8: '文本不是有效的 UTF-8，或含有 NUL 字符。请将文件另存为不含 NUL 的 UTF-8',
+    notUtf8: '文本不是有效的 UTF-8。请将文件另存为 UTF-8',
+    hasNul: '文本含有 NUL 字符，可能是二进制数据或 UTF-16。请将文件另存为不含 NUL 的 UTF-8',
     gzip: '文件经过 gzip 压缩，请先解压',
     base64: '文件经过 base64 编码（Kubernetes Secret 中的值就是这种形式），请先解码，例如使用 base64 -d',
     reencoded:
