@@ -179,6 +179,27 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the clipb
     await expectChildren('/name/from', ['a', 'a2', 'c', '订单']);
   });
 
+  test('a rename of a parent that grants no CREATE is reviewed, and keeps its ACL', async () => {
+    const acl = [{ perms: 27, scheme: 'world', id: 'anyone' }];
+    await suite.other.run("zk.ensure_path('/sealed/old/child')");
+    await suite.other.setAcl('/sealed/old', acl);
+    const { page, app } = await suite.openShared(`${suite.server.connectString}/sealed`, {
+      environment: 'development',
+    });
+    await select(page, '/old');
+    await page.keyboard.press('F2');
+    await page.locator('.name-field input:focus').fill('new');
+    await page.keyboard.press('Enter');
+    await page.getByText('cannot be renamed in one transaction').waitFor();
+    await captureScreenshotVariants(app, page, 'rename-by-job');
+
+    await page.getByRole('dialog').getByRole('button', { name: 'Preview' }).click();
+    await getReview(page).getByRole('button', { name: 'Move 2 znodes' }).click();
+    await expectChildren('/sealed', ['new']);
+    await expectChildren('/sealed/new', ['child']);
+    expect((await suite.other.getAcl('/sealed/new')).acl).toEqual(acl);
+  });
+
   test('a rename or paste without a connection is refused, and does not run after the reconnection', async () => {
     await suite.other.run("for name in 'ab': zk.ensure_path('/offline/' + name)");
     const network = await startFaultProxy({ port: suite.server.clientPort });
