@@ -33,7 +33,9 @@ test('the export form stays open if the file exists, also with a rate limit', as
 
   await click('Overwrite existing file');
   await click('Export');
-  await waitFor(async () => expect(await harness.call('jobs.list', {})).toMatchObject([{ state: 'done' }]));
+  await waitFor(async () =>
+    expect(await harness.call('jobs.list', {})).toMatchObject([{ work: { overwriteFile: true } }]),
+  );
 });
 
 test('the export form offers the format that the file extension suggests', async () => {
