@@ -2,6 +2,7 @@
 
 import { readdir } from 'node:fs/promises';
 import { getSystemErrorCode } from '#core/base/error-info.ts';
+import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { backupRunErrors as errors } from '../contract/run-errors.ts';
 import { findManifest } from './archive-documents.ts';
@@ -12,12 +13,12 @@ export const LEFTOVER_PATTERN = /^(?:partial-[\w-]+|(?:manifest(?:\.copy)?\.json
 const HARMLESS_ENTRIES = ['lost+found', '.DS_Store', 'instance.sock', LEASE_FILE];
 const SERVER_FOLDER = /[\\/]version-2(?:[\\/]|$)/;
 
-/** @throws UsageError BadFileName if the path is a file, is below one, or is among the files of a server. */
-export async function checkArchivePath(archive: string): Promise<void> {
-  if (SERVER_FOLDER.test(archive)) throw new UsageError('BadFileName', errors.archiveInSource({ archive }));
+/** Returns a problem if the path is a file, is below one, or is among the files of a server. */
+export async function findArchivePathProblem(archive: string): Promise<KeyedMessage | null> {
+  if (SERVER_FOLDER.test(archive)) return errors.archiveInSource({ archive });
 
   const errorCode = await readdir(archive).then(() => null, getSystemErrorCode);
-  if (errorCode === 'ENOTDIR') throw new UsageError('BadFileName', errors.archiveNotFolder({ archive }));
+  return errorCode === 'ENOTDIR' ? errors.archiveNotFolder({ archive }) : null;
 }
 
 /**
@@ -33,9 +34,10 @@ export async function hasForeignFiles(archive: string): Promise<boolean> {
 
 /** Implements `BackupPlatform.checkArchiveFolder`. */
 export async function checkArchiveFolder(archive: string, isWritten: boolean): Promise<void> {
-  await checkArchivePath(archive);
+  const problem = await findArchivePathProblem(archive);
+  if (problem !== null) throw new UsageError('BadOptions', problem);
 
   // The run reports an archive that cannot be read.
   if (isWritten && (await hasForeignFiles(archive).catch(() => false)))
-    throw new UsageError('FileExists', errors.folderNotEmpty({ archive }));
+    throw new UsageError('BadOptions', errors.folderNotEmpty({ archive }));
 }

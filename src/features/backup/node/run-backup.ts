@@ -25,7 +25,7 @@ import {
   readVerificationRecord,
   STATUS_FILE,
 } from './archive-documents.ts';
-import { checkArchivePath } from './archive-folder.ts';
+import { findArchivePathProblem } from './archive-folder.ts';
 import { DiskArchiveStore } from './archive-store.ts';
 import { startAutomaticVerification } from './automatic-verification.ts';
 import { createArchiveEncryption, type ArchiveEncryption } from './encryption.ts';
@@ -61,7 +61,8 @@ function getRemainingPauseMs(source: BackupSource, status: RunStatus | null): nu
 
 /** Fails early for a mistyped source, so that it leaves no empty archive behind. */
 async function checkBeforeStart({ archive, source, signal, follow }: BackupRun): Promise<void> {
-  await checkArchivePath(archive);
+  const pathProblem = await findArchivePathProblem(archive);
+  if (pathProblem !== null) throw new UsageError('BadFileName', pathProblem);
   const newerFile = await describeNewerDocument(archive, STATUS_FILE);
   if (newerFile !== null) throw new UsageError('BadDataDirectory', newerFile);
   if ('list' in source && (await findManifest(archive)) === null && (await source.list(signal)).files.length === 0)
