@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';
-import { CONFIG_FORMATS } from '#core/model/config-formats.ts';
+import { CONFIG_FORMATS, type ConfigFormat } from '#core/model/config-formats.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
 import { ConfigFileWriter } from '#core/transfer/config-files/config-writer.ts';
 import { MAX_CONFIG_FILE_BYTES, MAX_CONFIG_ZNODES } from '#core/transfer/config-files/keys.ts';
