@@ -1,11 +1,12 @@
-/** Tests that clearing the watch events outlasts a reload of the window. */
+/** Tests the Watch events panel. */
 
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, onTestFinished, test } from 'vitest';
 import { h } from 'vue';
 import { useEventFeedStore } from '#app/watches/view/stores/feed.ts';
+import { useWatchesStore } from '#app/watches/view/stores/watches.ts';
 import WatchEventsPanel from '#app/watches/view/WatchEventsPanel.vue';
-import { waitFor } from './support/controls.ts';
+import { waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
 test('cleared events stay cleared after a reload', async () => {
@@ -21,4 +22,23 @@ test('cleared events stay cleared after a reload', async () => {
   expect(reloaded).not.toBe(feed);
   expect(reloaded.clearedSeq(connectionId)).toBe(feed.log(connectionId).lastSeq);
   expect(reloaded.clearedSeq('another')).toBe(0);
+});
+
+test.each([
+  ['/app', 'This session cannot read /app/secret. Since ZooKeeper 3.8.4 and 3.9.2, its changes are not reported.'],
+  ['/app/secret', 'only changes to its readable descendants are reported'],
+])('the panel says what a watch on %s does not report, until credentials make it readable', async (path, warning) => {
+  const { harness, connectionId, show, create, logIn } = await openWindow();
+  const { id } = await harness.call('acl.digest', { user: 'bob', password: 'pw' });
+  create('/app', 'world:anyone:cdrwa');
+  create('/app/secret', `digest:${id}:cdrwa`);
+  await show(() => h(WatchEventsPanel, { connectionId }));
+
+  await useWatchesStore().add(connectionId, path, 'recursive');
+  await harness.clock.advance(1_000);
+  await waitForText(warning);
+
+  await logIn('bob');
+  await harness.clock.advance(1_000);
+  await waitFor(() => expect(document.body.textContent).not.toContain('cannot read'));
 });

@@ -25,7 +25,10 @@ export const MAX_RETAINED_VALUE_BYTES = 16 * 1024 * 1024;
 /** The values that were read when a watch started. The first change of any other znode has no old value. */
 export const WatchBaseline = v.object({
   znodes: CountSchema,
+  /** A baseline is incomplete if a limit or a failure left out a readable znode. */
   state: v.picklist(['reading', 'complete', 'incomplete']),
+  /** The descendants that the session may not read, and for which the server may therefore send no events. */
+  unreadable: v.optional(v.object({ count: CountSchema, firstPath: NodePathSchema })),
 });
 export type WatchBaseline = v.InferOutput<typeof WatchBaseline>;
 

@@ -5,12 +5,17 @@ import { computed } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { WatchEventList } from './use-watch-events.ts';
 
-const { list } = defineProps<{ list: WatchEventList }>();
+const { list, unreported = '' } = defineProps<{
+  list: WatchEventList;
+  /** Says which changes cause no event, where no table of the watches does. */
+  unreported?: string;
+}>();
 const { count } = useText();
 
 const warning = computed(() => {
   const { dropped, skippedValues } = list.counts.value;
   return [
+    unreported,
     list.state.value.pausedLog === null ? '' : count('watches.events.paused', list.unseenCount.value),
     dropped === 0 ? '' : count('watches.gap.dropped', dropped),
     skippedValues === 0 ? '' : count('watches.events.skippedValues', skippedValues),
@@ -36,5 +41,10 @@ const warning = computed(() => {
   padding: 2px var(--s-6);
   border-top: 1px solid var(--line);
   font-size: var(--text-xs);
+  overflow-wrap: anywhere;
+}
+
+.events-footer svg {
+  flex: none;
 }
 </style>

@@ -2,6 +2,7 @@
 /** The Watch events list in the bottom panel. */
 import { Download, Eraser, ListFilter, Maximize2, Pause, Play } from '@lucide/vue';
 import { computed, onBeforeMount, ref } from 'vue';
+import { joinText } from '../../shared/view/i18n/join-text.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useWatchesStore } from './stores/watches.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
@@ -10,13 +11,14 @@ import IconButton from '../../shared/view/components/base/IconButton.vue';
 import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import PanelActions from '../../workbench/view/PanelActions.vue';
 import { useWatchEvents } from './use-watch-events.ts';
+import { describeUnreportedChanges } from './watch-warnings.ts';
 import WatchEventFilters from './WatchEventFilters.vue';
 import WatchEventList from './WatchEventList.vue';
 import WatchEventsFooter from './WatchEventsFooter.vue';
 import WatchNotificationsButton from './WatchNotificationsButton.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
-const { t } = useText();
+const { t, count } = useText();
 const watches = useWatchesStore();
 const workbench = useWorkbenchStore();
 const list = useWatchEvents(connectionId);
@@ -29,6 +31,13 @@ onBeforeMount(() => (showsFilters.value = isFiltered.value));
 const emptyTitle = computed(() => {
   if (isFiltered.value) return t('common.noMatch');
   return t(watches.getActive(connectionId).length === 0 ? 'watches.emptyHint' : 'watches.events.empty');
+});
+
+/** The panel has room for one warning, so it describes the newest watch that has one. */
+const unreported = computed(() => {
+  const warnings = new Set(watches.of(connectionId).map(describeUnreportedChanges).toReversed());
+  const [newest = '', ...others] = [...warnings].filter((warning) => warning !== '');
+  return others.length === 0 ? newest : joinText(newest, count('watches.warnings.more', others.length));
 });
 
 /** Hiding the filters also resets them, so that no invisible filter hides events. */
@@ -80,7 +89,7 @@ function undock(): void {
     <WatchEventList dense :connection-id="connectionId" :rows="rows">
       <template #empty><EmptyState compact :title="emptyTitle" /></template>
     </WatchEventList>
-    <WatchEventsFooter :list="list" />
+    <WatchEventsFooter :list="list" :unreported="unreported" />
   </div>
 </template>
 

@@ -3,7 +3,6 @@
 import { Eye, EyeOff, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
-import { MAX_BASELINE_ZNODES } from '../contract/watches.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
@@ -12,6 +11,7 @@ import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
 import DataTable from '../../shared/view/components/patterns/DataTable.vue';
 import type { TableColumn } from '../../shared/view/components/patterns/table-rows.ts';
+import { describeWatchLimits } from './watch-warnings.ts';
 
 const { connectionId } = defineProps<{ connectionId: string; watches: readonly UserWatchStatus[] }>();
 const { t, count } = useText();
@@ -28,15 +28,6 @@ function describeMode({ kind, emulated, ended }: UserWatchStatus): string {
 
 const describeBaseline = ({ baseline }: UserWatchStatus): string =>
   baseline === null ? '–' : count(`watches.baseline.${baseline.state}`, baseline.znodes);
-
-/** Says what an active watch cannot report. */
-function findWarning({ ended, unread, kind, baseline, emulated }: UserWatchStatus): string | null {
-  if (ended !== null) return null;
-  if (unread) return t(kind === 'recursive' ? 'watches.warnings.unreadRecursive' : 'watches.warnings.unread');
-  if (baseline?.state !== 'incomplete') return null;
-  const limit = number(MAX_BASELINE_ZNODES);
-  return t(emulated ? 'watches.warnings.partlyWatched' : 'watches.warnings.incomplete', { limit });
-}
 
 const columns = computed((): TableColumn<UserWatchStatus>[] => {
   const named = (key: 'path' | 'mode' | 'baseline' | 'started' | 'events' | 'lastEvent' | 'actions') => ({
@@ -86,7 +77,7 @@ const restart = ({ path, kind }: UserWatchStatus): Promise<void> =>
     :rows="watches"
     :key-of="({ watchId }) => String(watchId)"
     :variant-of="({ ended }) => (ended ? 'faint' : null)"
-    :has-note="(watch) => findWarning(watch) !== null"
+    :has-note="(watch) => describeWatchLimits(watch) !== ''"
   >
     <template #path="{ row }">
       <button
@@ -107,7 +98,7 @@ const restart = ({ path, kind }: UserWatchStatus): Promise<void> =>
       </button>
     </template>
     <template #note="{ row }">
-      <p class="warning text-warning"><TriangleAlert :size="13" aria-hidden="true" />{{ findWarning(row) }}</p>
+      <p class="warning text-warning"><TriangleAlert :size="13" aria-hidden="true" />{{ describeWatchLimits(row) }}</p>
     </template>
   </DataTable>
 </template>

@@ -1,6 +1,7 @@
 /** Reads the values below a new recursive watch, so that the first change of each znode has an old value. */
 
 import type { ZooKeeper } from '#core/client/api.ts';
+import { isNoAuthError } from '#core/client/znode-existence.ts';
 import { isKeeperError, ZooError } from '#core/model/errors.ts';
 import { isWideParent } from '#core/model/read-cost.ts';
 import type { Stat } from '#core/model/stat.ts';
@@ -20,19 +21,27 @@ export interface BaselineScan {
   readonly onProgress: (baseline: WatchBaseline) => void;
 }
 
+/** Returns the part of a baseline that names its unreadable znodes. */
+export function summarizeUnreadable(paths: ReadonlySet<string>): Pick<WatchBaseline, 'unreadable'> {
+  const [firstPath] = paths;
+  return firstPath === undefined ? {} : { unreadable: { count: paths.size, firstPath } };
+}
+
 /** Reads the descendants of a znode breadth first, up to the limits. The znode itself has already been read. */
 export async function readSubtreeBaseline(scan: BaselineScan, root: string, rootStat: Stat): Promise<void> {
   const { client, values } = scan;
   const queue: string[] = [];
+  const unreadable = new Set<string>();
   const totals = { found: 1, znodes: 1, bytes: rootStat.dataLength, isComplete: true };
   const takeBytes = (bytes: number): boolean => (totals.bytes += bytes) <= MAX_BASELINE_BYTES;
 
-  async function read<T>(request: () => Promise<T>): Promise<T | null> {
+  async function read<T>(path: string, request: () => Promise<T>): Promise<T | null> {
     try {
       return await values.reads.run('scan', request);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      if (!isKeeperError(error, 'NoNode')) totals.isComplete = false;
+      if (isNoAuthError(error)) unreadable.add(path);
+      else if (!isKeeperError(error, 'NoNode')) totals.isComplete = false;
       return null;
     }
   }
@@ -54,11 +63,11 @@ export async function readSubtreeBaseline(scan: BaselineScan, root: string, root
       values.known.onChildren(path, accepted, children.length);
       queue.push(...accepted);
     };
-    await read(() => listWatchedChildren(client, values.reads, path, { stat }, onListed));
+    await read(path, () => listWatchedChildren(client, values.reads, path, { stat }, onListed));
   }
 
   async function visit(path: string): Promise<void> {
-    const stat = await read(() => values.readBaseline(client, path, takeBytes));
+    const stat = await read(path, () => values.readBaseline(client, path, takeBytes));
     if (stat === null) return;
     totals.znodes++;
     await queueChildren(path, stat);
@@ -67,10 +76,11 @@ export async function readSubtreeBaseline(scan: BaselineScan, root: string, root
   await queueChildren(root, rootStat);
   while (queue.length > 0 && scan.isActive()) {
     await Promise.all(queue.splice(0, SCAN_BATCH_ZNODES).map(visit));
-    scan.onProgress({ znodes: totals.znodes, state: 'reading' });
+    scan.onProgress({ znodes: totals.znodes, state: 'reading', ...summarizeUnreadable(unreadable) });
   }
   scan.onProgress({
     znodes: totals.znodes,
     state: totals.isComplete && totals.bytes <= MAX_BASELINE_BYTES && queue.length === 0 ? 'complete' : 'incomplete',
+    ...summarizeUnreadable(unreadable),
   });
 }

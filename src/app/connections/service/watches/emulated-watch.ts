@@ -7,13 +7,14 @@
 import type { Unsubscribe } from '#core/base/emitter.ts';
 import { ServerAtRiskError } from '#core/client/read-policy.ts';
 import type { WatchedEvent, Watcher, ZooKeeper } from '#core/client/api.ts';
+import { isNoAuthError } from '#core/client/znode-existence.ts';
 import { ConnectionLostError, isKeeperError, ZooError } from '#core/model/errors.ts';
 import { isWideParent } from '#core/model/read-cost.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { EventType, WatcherType } from '#core/model/watch.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { MAX_BASELINE_ZNODES, type WatchBaseline } from '#app/watches/contract/watches.ts';
-import { MAX_BASELINE_BYTES } from './baseline.ts';
+import { MAX_BASELINE_BYTES, summarizeUnreadable } from './baseline.ts';
 import type { WatchEventValues } from './event-values.ts';
 import type { WatchedValue } from './value-cache.ts';
 import { listWatchedChildren, readWatchedStat, readWatchedValue } from './watch-reads.ts';
@@ -39,6 +40,7 @@ export class EmulatedPersistentWatch {
   readonly #truncatedParents = new Set<string>();
   /** The reads that wait until the ensemble can spare a server, each with a function that forgets it. */
   readonly #withheld = new Set<Unsubscribe>();
+  readonly #unreadable = new Set<string>();
   #initialReads = 0;
   #initialBytes = 0;
   #initialNames = 0;
@@ -131,6 +133,7 @@ export class EmulatedPersistentWatch {
         onError: (error) => isKeeperError(error, 'NoNode') && this.#onDeleted(path, 'read'),
       });
     } catch (error) {
+      if (isNoAuthError(error) && path !== this.#deps.root) return void this.#unreadable.add(path);
       if (!isKeeperError(error, 'NoNode')) throw error;
       if (path !== this.#deps.root) return;
       const { stat } = await client.forPurpose('watch').exists(path, { watch: this.#watcher });
@@ -144,6 +147,7 @@ export class EmulatedPersistentWatch {
     if (this.#initialBytes > MAX_BASELINE_BYTES) this.#isComplete = false;
     const isNew = this.#stats.get(path)?.czxid !== stat.czxid;
     this.#stats.set(path, stat);
+    this.#unreadable.delete(path);
     this.#deps.values.store(path, value);
     if (!isNew) return;
     this.#truncatedParents.delete(path);
@@ -204,6 +208,6 @@ export class EmulatedPersistentWatch {
 
   #reportProgress(): void {
     const state = this.#initialReads > 0 ? 'reading' : this.#isComplete ? 'complete' : 'incomplete';
-    this.#deps.onProgress({ znodes: this.#stats.size, state });
+    this.#deps.onProgress({ znodes: this.#stats.size, state, ...summarizeUnreadable(this.#unreadable) });
   }
 }

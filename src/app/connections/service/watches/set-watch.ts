@@ -105,7 +105,7 @@ async function readWatchBaseline(connection: WatchedConnection, watch: UserWatch
     void readSubtreeBaseline({ client, values, isActive: () => isWatchActive(watch), onProgress }, watch.path, stat);
 }
 
-/** Reads the baselines of the watches whose znodes were unreadable. Call this after adding credentials. */
+/** Reads the baselines of the watches that have unreadable znodes. Call this after adding credentials. */
 export async function retryUnreadableWatches(connection: WatchedConnection): Promise<void> {
   for (const watch of connection.watches.listUnreadable()) await readWatchBaseline(connection, watch);
 }

@@ -192,8 +192,11 @@ export class UserWatchRegistry {
     if (this.#watches.has(watch.watchId)) this.#throttle.request();
   }
 
+  /** Returns the watches that may miss events for lack of READ permission, and that new credentials can complete. */
   listUnreadable(): UserWatch[] {
-    return [...this.#watches.values()].filter((watch) => watch.unread && isWatchActive(watch));
+    return [...this.#watches.values()]
+      .filter((watch) => isWatchActive(watch) && watch.emulation === null)
+      .filter(({ unread, baseline }) => unread || baseline?.unreadable !== undefined);
   }
 
   stop(): void {

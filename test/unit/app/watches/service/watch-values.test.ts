@@ -141,10 +141,13 @@ describe.each(['3.5', '3.8', '3.9'] as const)('a recursive watch on %s', (releas
     expect([(await watch('/a')).baseline?.state, listed]).toEqual(['incomplete', ['/a', '/a/c']]);
   });
 
-  test('reports an incomplete baseline if a znode is unreadable', async () => {
+  test('names the unreadable znodes of a baseline, apart from its limits', async () => {
     const { ensemble, watch } = await openServer(release);
-    ensemble.put('/a/locked', 'x', LOCKED);
-    expect((await watch('/a')).baseline?.state).toBe('incomplete');
+    for (const path of ['/a/locked', '/a/secret']) ensemble.put(path, 'x', LOCKED);
+    expect((await watch('/a')).baseline).toMatchObject({
+      state: 'complete',
+      unreadable: { count: 2, firstPath: '/a/locked' },
+    });
   });
 });
 

@@ -37,8 +37,9 @@ export const watchesMessages = {
     exists: 'One-time (exists)',
   },
   modeHints: {
-    recursive: 'Reports every change to the znode and its descendants.',
-    persistent: 'Reports every change to the data and the child list of the znode.',
+    recursive:
+      'Reports changes to the znode and its descendants. Since ZooKeeper 3.8.4 and 3.9.2, changes to znodes that this session cannot read are not reported.',
+    persistent: 'Reports changes to the data and the child list of the znode, if this session can read it.',
     data: 'Fires once, when the data changes or the znode is deleted.',
     children: 'Fires once, when a child is created or deleted, or the znode is deleted.',
     exists: 'Fires once, when the znode is created, changed or deleted.',
@@ -54,13 +55,15 @@ export const watchesMessages = {
   },
   warnings: {
     incomplete:
-      'Zooscope did not load the initial values of znodes that are unreadable or beyond the loading limit ({limit} znodes or 4 MiB of data). The first change to such a znode shows no old value.',
+      'Zooscope did not load all initial values (the limit is {limit} znodes or 4 MiB of data). The first change to any other znode shows no old value, and if that znode is unreadable, its changes may not be reported.',
     partlyWatched:
       'This server does not support persistent watches. Instead, Zooscope watches each readable znode separately, up to a limit of {limit} znodes or 4 MiB of data.',
-    unread:
-      'This session lacks READ permission. Since ZooKeeper 3.8.4 and 3.9.2, servers send no events for unreadable znodes.',
+    unread: 'This session cannot read {path}. Since ZooKeeper 3.8.4 and 3.9.2, its changes are not reported.',
     unreadRecursive:
-      'This session lacks READ permission. Since ZooKeeper 3.8.4 and 3.9.2, servers send events only for readable descendants.',
+      'This session cannot read {path}. Since ZooKeeper 3.8.4 and 3.9.2, only changes to its readable descendants are reported.',
+    unreadDescendants:
+      'This session cannot read {n||{n} znodes, such as }{path}. Since ZooKeeper 3.8.4 and 3.9.2, {n|its|their} changes are not reported.',
+    more: 'The Watches view has {n} more {n|warning|warnings}.',
   },
   resume: {
     offer: '{n} {n|watch was|watches were} active the last time you used this connection.',

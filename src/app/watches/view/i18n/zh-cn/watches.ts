@@ -40,8 +40,8 @@ export const watchesMessages: TranslationOf<typeof en> = {
     exists: '一次性（exists）',
   },
   modeHints: {
-    recursive: '该节点或任一后代节点每次变更时都会触发。',
-    persistent: '该节点的数据或子节点列表每次变更时都会触发。',
+    recursive: '报告该节点及其后代节点的变更。自 ZooKeeper 3.8.4 和 3.9.2 起，当前会话无权读取的节点，其变更不会报告。',
+    persistent: '报告该节点的数据和子节点列表的变更，前提是当前会话有权读取该节点。',
     data: '数据变更或节点被删除时触发一次。',
     children: '子节点被创建或删除，或该节点本身被删除时，触发一次。',
     exists: '节点被创建、修改或删除时触发一次。',
@@ -53,10 +53,12 @@ export const watchesMessages: TranslationOf<typeof en> = {
   baseline: { reading: '{n} 个节点，读取中', complete: '{n} 个节点', incomplete: '{n} 个节点，未全部读取' },
   warnings: {
     incomplete:
-      '部分节点不可读，或超出了加载上限（{limit} 个节点或 4 MiB 数据），因此 Zooscope 未加载其初始值。这些节点首次变更时无法显示旧值。',
+      'Zooscope 未加载全部初始值（上限为 {limit} 个节点或 4 MiB 数据）。其余节点首次变更时无法显示旧值；其中不可读的节点，其变更可能不会报告。',
     partlyWatched: '该服务器不支持持久监听。Zooscope 改为逐个监听可读的节点，上限为 {limit} 个节点或 4 MiB 数据。',
-    unread: '当前会话没有 READ 权限。自 ZooKeeper 3.8.4 和 3.9.2 起，服务器不再发送不可读节点的事件。',
-    unreadRecursive: '当前会话没有 READ 权限。自 ZooKeeper 3.8.4 和 3.9.2 起，服务器只发送可读后代节点的事件。',
+    unread: '当前会话无权读取 {path}。自 ZooKeeper 3.8.4 和 3.9.2 起，其变更不会报告。',
+    unreadRecursive: '当前会话无权读取 {path}。自 ZooKeeper 3.8.4 和 3.9.2 起，只会报告其可读后代节点的变更。',
+    unreadDescendants: '当前会话无权读取 {n} 个节点（如 {path}）。自 ZooKeeper 3.8.4 和 3.9.2 起，其变更不会报告。',
+    more: '“监听”视图中还有 {n} 条警告。',
   },
   resume: { offer: '上次使用此连接时有 {n} 个生效的监听。', action: '恢复监听', failed: '部分监听未能恢复' },
   events: {
