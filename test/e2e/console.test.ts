@@ -59,6 +59,22 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the conso
     });
   });
 
+  test('-c says how many lines did not run after an error', async () => {
+    expect((await sh(['-c', 'ls /none', '-c', 'ls /\n\nls /'])).err).toContain('did not run 2 later lines');
+    expect((await sh(['-c', 'ls /', '-c', 'ls /none'])).err).toBe('Node does not exist: /none\n');
+  });
+
+  test.each(['ls', 'lens'])('%s names a missing chroot', async (command) => {
+    const result = await run(process.execPath, [PROGRAM, command, `${suite.server.connectString}/east`, '/']);
+    expect(result).toMatchObject({ code: 1, err: expect.stringContaining('chroot /east does not exist') });
+  });
+
+  test('a watch on an unreadable znode warns that it reports no changes', async () => {
+    await sh(['create', '/unreadable', 'x', 'world:anyone:wa']);
+    expect((await sh(['addWatch', '/unreadable'])).err).toContain('changes to that znode are not reported');
+    expect((await sh(['-c', 'addWatch /; addWatch /none'])).err).toBe('');
+  });
+
   test('the panel keeps its directory and quoting when the link drops, and says that its session has ended', async () => {
     await sh(['-c', 'create /m1; create -p /drop/m1']);
     const { page, app } = await suite.open();

@@ -69,11 +69,21 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
 
   test('names a missing chroot, and only for a missing parent suggests -p', async () => {
     const west = openTestConsole(app, await app.open(`${group.connectString}/west`, { name: 'west' }));
-    for (const command of ['create /app', 'create -p /app/db', 'set -p /app/db x'])
+    for (const command of [
+      'create /app',
+      'create -p /app/db',
+      'set -p /app/db x',
+      'ls /',
+      'get /a',
+      'tree',
+      'cd /a',
+      'cp /a /b',
+    ])
       expect((await west.type(command)).error).toContain('The chroot /west does not exist');
 
     await other.ok('create /west');
     expect((await west.type('create /app/db')).error).toContain('create -p');
+    expect((await west.type('ls /app')).error).toBe('Node does not exist: /app');
     await west.ok('create -p /app/db');
   });
 

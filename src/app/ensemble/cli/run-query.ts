@@ -3,6 +3,7 @@
  * codes.
  */
 
+import type { CancelSignal } from '#core/base/signal.ts';
 import { znodeExists } from '#core/client/znode-existence.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '#core/model/errors.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
@@ -71,9 +72,9 @@ export async function runQueryCommand<Ensemble extends CliEnsembleConnection>(
  * Returns whether the connect string has a chroot that does not exist. Without this check, a query would report an
  * empty result as if it were valid.
  */
-async function isChrootMissing(
+export async function isChrootMissing(
   { client, isSessionEstablished }: CliEnsembleConnection,
-  signal: AbortSignal,
+  signal: CancelSignal,
 ): Promise<boolean> {
   return isSessionEstablished && client.chroot !== '' && !(await znodeExists(client, '/', { signal }));
 }

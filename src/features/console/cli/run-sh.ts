@@ -5,6 +5,7 @@
 import { setMaxListeners } from 'node:events';
 import { createReadStream, fstatSync } from 'node:fs';
 import { addAbortSignal } from 'node:stream';
+import { formatQuantity } from '#core/base/units.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { escapeControlCharacters, escapeForDisplay } from '#core/model/display-escape.ts';
@@ -213,6 +214,16 @@ async function runInteractive(
   return 'done';
 }
 
+/** Counts the lines of the `-c` options that follow a failed command. Returns null if there are none. */
+function describeLinesNotRun(texts: readonly string[], failedLine: number, failedText: string): string | null {
+  const laterLines = texts
+    .join('\n')
+    .split('\n')
+    .slice(failedLine - 1 + failedText.split('\n').length);
+  const count = laterLines.filter((line) => line.trim() !== '').length;
+  return count === 0 ? null : `did not run ${formatQuantity(count, 'later line')}`;
+}
+
 /**
  * Runs the commands from `-c`, a script file or standard input.
  *
@@ -241,8 +252,9 @@ async function runScript(
     if (firstFailure === 'done') firstFailure = outcome;
     if (shell.state.ended || signal.aborted) break;
     if (outcome === 'done' || keepGoing) continue;
-    if (texts.length === 0 && !at.json)
-      stderr(`zooscope: stopped at line ${line} of ${name}. Use --keep-going to continue after errors\n`);
+
+    const stop = texts.length === 0 ? `stopped at line ${line} of ${name}` : describeLinesNotRun(texts, line, text);
+    if (stop !== null && !at.json) stderr(`zooscope: ${stop}. Use --keep-going to continue after errors\n`);
     break;
   }
   return firstFailure;

@@ -8,7 +8,8 @@ import type { ConsoleCompletions } from '../contract.ts';
 import type { CommandToken } from '#core/model/command-tokenizer.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatJsonLine } from '#core/model/report-json.ts';
-import { isNoAuthError } from '#core/client/znode-existence.ts';
+import { isKeeperError, ZooError } from '#core/model/errors.ts';
+import { isNoAuthError, znodeExists } from '#core/client/znode-existence.ts';
 import { findSaslAclEvidence } from '#core/model/sasl-acl.ts';
 import { toZkCliToken } from '../core/zkcli-tokenizer.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
@@ -48,6 +49,13 @@ const SYNTAX_ERROR_KEYS: readonly ConsoleTextKey[] = [
   'oneOf',
 ];
 
+/** The commands of the user's text that have not been started. */
+interface PendingCommands {
+  readonly count: number;
+  /** The end of the user's text, from the first of these commands. */
+  readonly text: string;
+}
+
 export class ConsoleShell implements CommandInterpreter {
   readonly state: ConsoleShellState;
   readonly #completer: ConsoleCompleter;
@@ -55,6 +63,7 @@ export class ConsoleShell implements CommandInterpreter {
   #lastCommandName = '';
   /** Whether the command that was parsed last has its own `--json`. */
   #hasJsonFlag = false;
+  #pending: PendingCommands = { count: 0, text: '' };
 
   constructor(host: ConsolePlatformDeps, output: ConsoleOutput) {
     this.state = new ConsoleShellState(host, output, new CommandHistory());
@@ -65,7 +74,11 @@ export class ConsoleShell implements CommandInterpreter {
   async run(text: string, signal: CancelSignal, scriptLine: number | null = null): Promise<CommandOutcome> {
     const { output, flags, history } = this.state;
     await history.add(text, this.state);
-    return this.#runAndReportErrors(signal, () => this.execute(text, { signal, output, flags, depth: 0 }, scriptLine));
+
+    const scope = { signal, output, flags, depth: 0 };
+    const outcome = await this.#runAndReportErrors(signal, () => this.execute(text, scope, scriptLine));
+    if (outcome !== 'done') this.#reportPendingCommands(text, scriptLine, outcome);
+    return outcome;
   }
 
   /** Like `run`, but for one command whose arguments the system shell has already split. */
@@ -87,7 +100,15 @@ export class ConsoleShell implements CommandInterpreter {
    */
   async execute(text: string, scope: ConsoleCommandRunOptions, scriptLine: number | null = null): Promise<void> {
     const { quoting } = this.state;
-    const { commands, open } = tokenizeCommandsWithQuotingMode(text, quoting);
+    const { commands: parsed, open } = tokenizeCommandsWithQuotingMode(text, quoting);
+    const commands = parsed.filter((tokens) => tokens.length > 0);
+    const markPendingFrom = (index: number): void => {
+      if (scope.depth > 0) return;
+      this.#pending = { count: commands.length - index, text: text.slice(commands[index]?.[0]?.start) };
+    };
+    // The error of a single command already says that it did not run.
+    markPendingFrom(commands.length > 1 ? 0 : commands.length);
+
     const warns = quoting === 'default' && scope.depth === 0;
     const differences = warns ? findZkCliParsingDifferences(text, scriptLine !== null) : [];
     const firstLine = scriptLine ?? (text.includes('\n') ? 1 : null);
@@ -99,8 +120,9 @@ export class ConsoleShell implements CommandInterpreter {
     }
     if (scope.depth > MAX_NESTING_DEPTH) throw createUsageError('tooDeep', { most: MAX_NESTING_DEPTH });
     const differenceAt = new Map(differences.map((difference) => [difference.start, difference]));
-    for (const tokens of commands) {
-      if (tokens.length === 0 || this.state.ended) continue;
+    for (const [index, tokens] of commands.entries()) {
+      if (this.state.ended) return;
+      markPendingFrom(index + 1);
       throwIfBackslashIsLost(this.state, tokens);
       const difference = differenceAt.get(tokens[0]?.start ?? -1);
       if (warns && firstLine !== null) throwIfQuoteIsLost({ text, firstLine }, tokens, difference);
@@ -162,6 +184,16 @@ export class ConsoleShell implements CommandInterpreter {
     else this.#warn('zkcliWarningAtLine', { difference, line: String(firstLine + line) });
   }
 
+  #reportPendingCommands(text: string, scriptLine: number | null, outcome: CommandOutcome): void {
+    const { output, flags } = this.state;
+    const { count, text: pendingText } = this.#pending;
+    if (count === 0 || flags.json || (outcome === 'cancelled' && output.piped)) return;
+    if (scriptLine === null && !text.includes('\n')) return this.#warn('notRun', { count });
+
+    const linesBefore = text.split('\n').length - pendingText.split('\n').length;
+    this.#warn('notRunFromLine', { count, line: String((scriptLine ?? 1) + linesBefore) });
+  }
+
   #warn(key: ConsoleTextKey, values: ConsoleTextParams): void {
     const { output, translation } = this.state;
     output.line({ kind: 'note', parts: [{ text: formatConsoleText(translation, key, values), strong: true }] });
@@ -193,12 +225,29 @@ export class ConsoleShell implements CommandInterpreter {
     else if (users.length > 0) this.#warn('digestDenied', { users: escapeForDisplay([...new Set(users)].join(', ')) });
   }
 
+  /** If the chroot is missing, so is every path. Returns an error that names the chroot, or else the given one. */
+  async #explainMissingChroot(error: unknown, signal: CancelSignal): Promise<unknown> {
+    if (!(error instanceof ZooError) || error.code !== 'NoNode') return error;
+    try {
+      const { client } = await this.state.session(signal);
+      if (client.chroot === '' || (await znodeExists(client, '/', { signal }))) return error;
+
+      const path = isKeeperError(error, 'NoNode') ? (error.path ?? '/') : '/';
+      const outcome = error.category === 'usage' ? 'usage' : 'failed';
+      return new ConsoleError(outcome, 'noChroot', { path, chroot: client.chroot }, 'NoNode');
+    } catch (checkError) {
+      if (checkError instanceof ZooError || checkError instanceof ConsoleError) return error;
+      throw checkError;
+    }
+  }
+
   async #runAndReportErrors(signal: CancelSignal, work: () => Promise<void>): Promise<CommandOutcome> {
     const { output, flags, translation } = this.state;
     try {
       await work();
       return 'done';
-    } catch (error) {
+    } catch (thrown) {
+      const error = await this.#explainMissingChroot(thrown, signal);
       const { outcome, code, message, parts } = describeCommandError(error, translation, this.state.writeStarted);
       if (outcome === 'cancelled' && output.piped) return outcome;
       const json = flags.json || this.#hasJsonFlag;

@@ -29,6 +29,7 @@ import { indexExportFile } from '#core/transfer/format/index-file.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import { readTreeFromDataDir } from '../../data-dir/cli/open-data-dir.ts';
 import { isDataDirConnectArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
+import { isChrootMissing } from '#app/ensemble/cli/run-query.ts';
 import { toTransferEndpoint } from '#app/ensemble/cli/session-endpoint.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import {
@@ -147,6 +148,12 @@ async function withSource(
         signal,
       ),
     );
+  } catch (error) {
+    const isBadPath = error instanceof UsageError && error.code === 'BadPath';
+    if (!isBadPath || !(await isChrootMissing(ensemble, run.signal))) throw error;
+
+    const chroot = escapeForDisplay(ensemble.client.chroot);
+    throw new UsageError('BadPath', `the chroot ${chroot} does not exist (NoNode). Check the connection string`);
   } finally {
     await ensemble.close();
   }
@@ -192,13 +199,7 @@ async function findProductsAt(
   { command: { path }, stderr }: LensCommandRunOptions,
 ): Promise<DetectedProduct[]> {
   const reader = new LensReader(source, LENS_READ_BUDGETS.search);
-  if ((await reader.stat(path)) === null)
-    throw new UsageError(
-      'BadPath',
-      path === '/'
-        ? 'the chroot path does not exist (NoNode). Check the connection string'
-        : `znode ${escapeForDisplay(path)} does not exist (NoNode)`,
-    );
+  if ((await reader.stat(path)) === null) throw new UsageError('BadPath', describeMissingZnode(path).message);
 
   const marked = path === '/' ? null : await findProductByMarkers(reader, lenses, path);
   if (marked !== null && (await explainZnodeWithLenses(reader, lenses, [marked], path)) !== null) return [marked];

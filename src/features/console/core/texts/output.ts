@@ -55,6 +55,8 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
     'Invalid duration "{word}": expected a number of seconds from 0 to {most}, or a duration such as 500ms or 2m.',
   oneOf: 'Specify one of the following: {flags}.',
   unclosed: 'The input ends with an unclosed {quote}. Add the closing quote, or escape the character with a backslash.',
+  notRun: '{count} {count|command was|commands were} not run.',
+  notRunFromLine: '{count} {count|command was|commands were} not run, starting at line {line}.',
   tooDeep: 'Commands cannot be nested more than {most} levels deep.',
   badPath: 'Invalid path "{path}": {problem}.',
   systemPath: 'This operation is not allowed on the system znode {path}.',
@@ -273,7 +275,8 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   quotaInChroot:
     'Quotas are stored in /zookeeper/quota, which is outside the chroot. Connect without a chroot to manage quotas.',
   quotaPassed: 'The current usage ({now}) already exceeds the limit {name}={limit}.',
-  following: 'Watching {path} and its descendants. Press Ctrl+C to stop.',
+  following: 'Watching {path} and its readable descendants. Press Ctrl+C to stop.',
+  watchUnreadable: 'This session cannot read {path}, so changes to that znode are not reported.',
   inexactEventPaths:
     'ClickHouse Keeper can report a change of any descendant as a change of {path}. For exact paths, use Watch in the window.',
   orDescendant: 'or a descendant',

@@ -2,6 +2,7 @@
 
 import { onCancel } from '#core/base/signal.ts';
 import type { WatchedEvent, Watcher } from '#core/client/api.ts';
+import { getStatIfReadable } from '#core/client/znode-existence.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError, ZooError } from '#core/model/errors.ts';
 import { isWideParent } from '#core/model/read-cost.ts';
@@ -30,16 +31,24 @@ const WATCHER_TYPE_FLAGS = [
   ['-r', WatcherType.PersistentRecursive],
 ] as const;
 
+/** The servers that deny `exists` are those that send no events for an unreadable znode. They accept the watch anyway. */
+async function warnIfUnreadable(call: CommandInvocation, path: string): Promise<void> {
+  const stat = await getStatIfReadable(call.client, path, call.readOptions);
+  if (stat === undefined) call.warn('watchUnreadable', { path });
+}
+
 async function addRecursiveWatch(call: CommandInvocation, root: string, watcher: Watcher): Promise<void> {
+  await warnIfUnreadable(call, root);
   await call.client.addWatch(root, AddWatchMode.PERSISTENT_RECURSIVE, watcher, call.readOptions);
   if (!call.client.capabilities.recursiveEventsHaveExactPath) call.warn('inexactEventPaths', { path: root });
 }
 
-function addWatch(call: CommandInvocation): Promise<void> {
+async function addWatch(call: CommandInvocation): Promise<void> {
   const mode = call.args.text('-m').toUpperCase() || 'PERSISTENT_RECURSIVE';
   if (mode !== 'PERSISTENT' && mode !== 'PERSISTENT_RECURSIVE')
     throw createUsageError('oneOf', { flags: 'PERSISTENT, PERSISTENT_RECURSIVE' });
   if (mode === 'PERSISTENT_RECURSIVE') return addRecursiveWatch(call, call.path(), call.state.watcher);
+  await warnIfUnreadable(call, call.path());
   return call.client.addWatch(call.path(), AddWatchMode.PERSISTENT, call.state.watcher, call.readOptions);
 }
 

@@ -47,6 +47,8 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     notSeconds: '时长“{word}”无效，应为 0 到 {most} 之间的秒数，或 500ms、2m 这样的时长。',
     oneOf: '请指定以下选项之一：{flags}。',
     unclosed: '输入中的 {quote} 未闭合。请补全引号，或用反斜杠转义。',
+    notRun: '有 {count} 条命令未执行。',
+    notRunFromLine: '从第 {line} 行起，有 {count} 条命令未执行。',
     tooDeep: '命令嵌套不能超过 {most} 层。',
     badPath: '路径“{path}”无效：{problem}。',
     systemPath: '不能对系统节点 {path} 执行此操作。',
@@ -234,7 +236,8 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     noQuota: '{path} 未设置配额',
     quotaInChroot: '配额保存在 /zookeeper/quota 中，不在 chroot 范围内。请去掉 chroot 后重新连接。',
     quotaPassed: '当前用量（{now}）已超过配额 {name}={limit}。',
-    following: '正在监听 {path} 及其后代节点，按 Ctrl+C 停止。',
+    following: '正在监听 {path} 及其可读的后代节点，按 Ctrl+C 停止。',
+    watchUnreadable: '当前会话无权读取 {path}，因此该节点的变更不会报告。',
     inexactEventPaths:
       'ClickHouse Keeper 可能把任意后代节点的变更报告为 {path} 的变更。如需准确路径，请使用窗口中的“监听”。',
     orDescendant: '或其后代节点',
