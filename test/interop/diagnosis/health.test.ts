@@ -304,3 +304,14 @@ test('Ctrl-C ends a test alert together with the children of its command', async
   expect(await run.ended).toBe(130);
   await expect.poll(() => queryProcessInfo(pid), { timeout: 10_000 }).toBeNull();
 });
+
+test('monitor refuses to start if its webhook would use an unsupported proxy', async () => {
+  const home = mkdtempSync(join(tmpdir(), 'zooscope-alert-'));
+  onTestFinished(() => rmSync(home, { recursive: true, force: true }));
+  const address = `127.0.0.1:${await pickFreePort()}`;
+  const env = { https_proxy: `https://${address}`, no_proxy: 'direct.test' };
+
+  const run = spawnCli(home, ['monitor', address, '--webhook', 'https://hooks.test/a', '--count', '1'], env);
+  expect(await run.ended).toBe(2);
+  expect(run.err()).toContain('cannot send alerts to the webhook hooks.test: https_proxy is invalid');
+});

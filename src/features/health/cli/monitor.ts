@@ -4,6 +4,7 @@
  */
 
 import { createServer, type Server } from 'node:http';
+import { getErrorText, KeyedError, prefixMessage } from '#core/base/keyed-message.ts';
 import type { Logger } from '#core/base/logger.ts';
 import type { HealthFinding } from '../contract.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -12,11 +13,13 @@ import { formatHealthMetricsPage } from '../core/exports/metrics-page.ts';
 import { createHealthFinding, createUnlistedFinding } from '../core/rules/create-finding.ts';
 import { markFindingIfClickHouseKeeper, type AlertRuleInput } from '../core/rules/violations.ts';
 import { formatHealthFinding, CLICKHOUSE_KEEPER_4LW_COMMANDS } from '../core/messages/format-findings.ts';
+import type { AlertRulesConfig } from '../core/rules/rules.ts';
+import { getWebhookHost, parseWebhook } from '../core/webhooks/webhook.ts';
 import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '#app/ensemble/core/whitelist.ts';
 import { getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { listenExclusively } from '#platform/network/listen-exclusively.ts';
-import { createNodeJsAlertSender, runAlertCommand } from '../node/alert-sender.ts';
+import { createNodeJsAlertSender, resolveWebhookRoute, runAlertCommand } from '../node/alert-sender.ts';
 import { HealthMonitor } from '../service/health-monitor.ts';
 import {
   toAlertEnvironmentVariables,
@@ -52,6 +55,23 @@ function createReceivers({ rules, options: { exec }, dataDirectory }: HealthMoni
       send: (message) => runAlertCommand(exec, JSON.stringify(message), toAlertEnvironmentVariables(message)),
     },
   ];
+}
+
+/**
+ * A monitor runs unattended, so a webhook that can never be reached must not wait for the first alert to fail.
+ *
+ * @throws UsageError if the URL of a webhook, or of the proxy that it would use, is invalid.
+ */
+export async function checkWebhookRoutes({ webhooks }: AlertRulesConfig): Promise<void> {
+  for (const webhook of webhooks.flatMap((text) => parseWebhook(text) ?? [])) {
+    try {
+      await resolveWebhookRoute(webhook.url);
+    } catch (error) {
+      if (!(error instanceof KeyedError)) throw error;
+      const subject = `cannot send alerts to the webhook ${getWebhookHost(webhook)}`;
+      throw new UsageError('InvalidParams', prefixMessage(subject, getErrorText(error)));
+    }
+  }
 }
 
 /**

@@ -23,7 +23,7 @@ import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts
 import { connectEnsembleAndCheckLogin, type OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
 import { runCheckCommand } from './check.ts';
 import type { HealthCommand, HealthCommandOptions } from './command.ts';
-import { runHealthMonitor, sendTestAlert } from './monitor.ts';
+import { checkWebhookRoutes, runHealthMonitor, sendTestAlert } from './monitor.ts';
 import { MonitoredEnsemble } from './monitored-ensemble.ts';
 import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
 
@@ -63,6 +63,8 @@ export async function runHealthCommand(run: HealthCommandDeps): Promise<number> 
     const deps = { ...run, rules, options, json: command.at.json, printMessage };
     if (options.test === true)
       return await sendTestAlert(options.name ?? command.at.access?.connection ?? command.at.connect, deps);
+    if (command.verb === 'monitor') await checkWebhookRoutes(rules);
+
     const opened = await connectEnsembleAndCheckLogin(command.at, run);
     const ensemble = new MonitoredEnsemble(opened, options, signal);
     if (!opened.isSessionEstablished)

@@ -7,7 +7,7 @@ import { createHmac } from 'node:crypto';
 import { join } from 'node:path';
 import { getErrorText, KeyedError, prefixMessage, type MessageText } from '#core/base/keyed-message.ts';
 import { formatProxyUrl, parseProxyUrl } from '#core/model/proxy-url.ts';
-import { findProxyVariable, type ProxyVariable } from '#core/model/proxy-variables.ts';
+import { findProxyVariable } from '#core/model/proxy-variables.ts';
 import { healthErrors } from '../core/messages/errors.ts';
 import type { AlertSender } from '../service/ports.ts';
 import { waitForLoginEnvironment } from '#platform/processes/login-environment.ts';
@@ -20,6 +20,15 @@ const RUN_TIMEOUT_MS = 30_000;
 const PROXY_FAILURE_STATUSES = [403, 407, 502, 503, 504];
 
 class AlertDeliveryError extends KeyedError {}
+
+interface WebhookProxy extends WebProxy {
+  readonly variableName: string;
+}
+
+interface WebhookRoute {
+  readonly url: URL;
+  readonly via: WebhookProxy | null;
+}
 
 function describePostError({ code, message }: NodeJS.ErrnoException): MessageText {
   if (/handshake.failure/i.test(message)) return healthErrors.tlsHandshake({ runtime: CRYPTO_RUNTIME_LABEL });
@@ -37,14 +46,11 @@ async function send(url: URL, json: string, via: WebProxy | null): ReturnType<Al
   });
 }
 
-async function sendThroughProxy(url: URL, json: string, variable: ProxyVariable): ReturnType<AlertSender['post']> {
-  const { name } = variable;
-  const parsed = parseProxyUrl(variable.url);
-  if (!parsed.ok) throw new AlertDeliveryError(healthErrors.invalidProxy({ name, cause: parsed.problem }));
-
-  const proxy = formatProxyUrl({ ...parsed.proxy, user: null });
+async function sendThroughProxy(url: URL, json: string, via: WebhookProxy): ReturnType<AlertSender['post']> {
+  const name = via.variableName;
+  const proxy = formatProxyUrl({ ...via.proxy, user: null });
   const blameProxy = (cause: MessageText) => new AlertDeliveryError(healthErrors.proxyFailed({ name, proxy, cause }));
-  const response = await send(url, json, parsed).catch((error: unknown) => {
+  const response = await send(url, json, via).catch((error: unknown) => {
     throw blameProxy(getErrorText(error));
   });
 
@@ -55,14 +61,29 @@ async function sendThroughProxy(url: URL, json: string, variable: ProxyVariable)
   return response;
 }
 
-async function post(address: string, json: string): ReturnType<AlertSender['post']> {
+/**
+ * Finds out how a webhook is reached, without sending anything.
+ *
+ * @throws KeyedError if the URL or its proxy is invalid, so that no alert could be delivered.
+ */
+export async function resolveWebhookRoute(address: string): Promise<WebhookRoute> {
   if (!URL.canParse(address)) throw new AlertDeliveryError(healthErrors.invalidUrl());
 
   // The proxy may come from the login shell.
   await waitForLoginEnvironment();
   const url = new URL(address);
   const variable = findProxyVariable(process.env, url.protocol === 'https:' ? 'https' : 'http', getUrlAddress(url));
-  return variable === null ? send(url, json, null) : sendThroughProxy(url, json, variable);
+  if (variable === null) return { url, via: null };
+
+  const { name } = variable;
+  const parsed = parseProxyUrl(variable.url);
+  if (!parsed.ok) throw new AlertDeliveryError(healthErrors.invalidProxy({ name, cause: parsed.problem }));
+  return { url, via: { proxy: parsed.proxy, password: parsed.password, variableName: name } };
+}
+
+async function post(address: string, json: string): ReturnType<AlertSender['post']> {
+  const { url, via } = await resolveWebhookRoute(address);
+  return via === null ? send(url, json, null) : sendThroughProxy(url, json, via);
 }
 
 /** Runs an alert command with the JSON as its standard input. @throws Error if it times out or fails. */
