@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** Asks for confirmation before a session is closed or replaced, and lists what would be lost. */
 import { computed, ref } from 'vue';
-import { formatZnodePath } from '#core/values/readable-names.ts';
 import type { SessionCloseImpact } from '#app/connections/contract/connections.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
@@ -9,7 +8,7 @@ import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useWatchesStore } from '#app/watches/view/stores/watches.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import ConfirmDialog from '#app/shared/view/components/base/ConfirmDialog.vue';
-import AffectedItemsList from './AffectedItemsList.vue';
+import SessionLosses from './SessionLosses.vue';
 
 const { connectionId, renew, allowsReadOnlyServer, ephemerals } = defineProps<{
   connectionId: string;
@@ -28,35 +27,7 @@ const busy = ref<boolean>(false);
 
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
 const keepsEdits = computed(() => renew && connections.byId.get(connectionId)?.retargeted !== true);
-const unsavedPaths = computed(() =>
-  workbench
-    .tabsOf(connectionId)
-    .filter((tab) => tab.dirty)
-    .map(({ path }) => path),
-);
 const watchCount = computed(() => watches.getActive(connectionId).length);
-const losses = computed(() => [
-  ...(keepsEdits.value || unsavedPaths.value.length === 0
-    ? []
-    : [
-        {
-          id: 'edits',
-          title: count('workbench.ending.edits', unsavedPaths.value.length),
-          paths: unsavedPaths.value,
-          all: unsavedPaths.value.length,
-        },
-      ]),
-  ...(ephemerals.count === 0
-    ? []
-    : [
-        {
-          id: 'ephemerals',
-          title: count('workbench.ending.ephemerals', ephemerals.count),
-          paths: ephemerals.first,
-          all: ephemerals.count,
-        },
-      ]),
-]);
 const text = computed(() => {
   if (renew) return t(keepsEdits.value ? 'workbench.ending.renewText' : 'workbench.ending.retargetText');
   return watchCount.value > 0 ? count('workbench.ending.watches', watchCount.value) : '';
@@ -86,12 +57,6 @@ async function endSession(): Promise<void> {
     @update:open="emit('close')"
     @confirm="endSession"
   >
-    <AffectedItemsList
-      v-for="loss in losses"
-      :key="loss.id"
-      :title="loss.title"
-      :names="loss.paths.map(formatZnodePath)"
-      :all="loss.all"
-    />
+    <SessionLosses :connection-id="connectionId" :keeps-edits="keepsEdits" :ephemerals="ephemerals" />
   </ConfirmDialog>
 </template>

@@ -1,7 +1,6 @@
 /** Registers the shell's dialogs. Those that people type into at once are not loaded lazily. */
 
 import { defineAsyncComponent } from 'vue';
-import RemoveConnectionDialog from '#app/connections/view/RemoveConnectionDialog.vue';
 import ConfirmTransferDialog from '#app/explorer/view/dialogs/ConfirmTransferDialog.vue';
 import CreateNodeDialog from '#app/explorer/view/dialogs/CreateNodeDialog.vue';
 import RenameNodeDialog from '#app/explorer/view/dialogs/RenameNodeDialog.vue';
@@ -20,6 +19,7 @@ const EndSessionDialog = defineAsyncComponent(() => import('./EndSessionDialog.v
 const ManualDialog = defineAsyncComponent(() => import('#app/help/view/ManualDialog.vue'));
 const CustomFormatsDialog = defineAsyncComponent(() => import('#app/explorer/view/dialogs/CustomFormatsDialog.vue'));
 const FormatDifferenceDialog = defineAsyncComponent(() => import('#app/znodes/view/FormatDifferenceDialog.vue'));
+const RemoveConnectionDialog = defineAsyncComponent(() => import('./RemoveConnectionDialog.vue'));
 const SaveAllDialog = defineAsyncComponent(() => import('#app/explorer/view/dialogs/SaveAllDialog.vue'));
 const SettingsDialog = defineAsyncComponent(() => import('./SettingsDialog.vue'));
 const ShortcutsDialog = defineAsyncComponent(() => import('#app/help/view/ShortcutsDialog.vue'));

@@ -43,6 +43,8 @@ export const startMessages = {
   removeTitle: 'Remove “{name}”?',
   removeText:
     'The connection and its saved passwords will be deleted from Zooscope. Data on the servers is not affected.',
+  removeOpenText:
+    'The connection will be closed, and deleted from Zooscope with its saved passwords. Persistent znodes are not affected.',
   never: 'Never opened',
   starting: 'Starting {n} {n|server|servers}',
   steps: {

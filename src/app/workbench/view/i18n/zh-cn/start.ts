@@ -42,6 +42,7 @@ export const startMessages: TranslationOf<typeof en> = {
   configured: '此连接由“zooscope serve”的环境变量定义，因此无法保存更改。请修改环境变量，或创建此连接的副本。',
   removeTitle: '移除“{name}”？',
   removeText: '将从 Zooscope 中删除该连接，以及为该连接保存的密码。服务器上的数据不受影响。',
+  removeOpenText: '将关闭该连接，并从 Zooscope 中删除该连接及为其保存的密码。持久节点不受影响。',
   never: '从未打开',
   starting: '正在启动 {n} 台服务器',
   steps: {
