@@ -36,6 +36,16 @@ export interface KafkaConfigOverride {
   readonly config: UntypedJsonObject | undefined;
 }
 
+export interface KafkaReassignment {
+  /** The partition's name, such as `orders-4`. */
+  readonly name: string;
+  /** The znode that holds the plan. */
+  readonly path: string;
+  readonly topic: string;
+  readonly index: string;
+  readonly targets: readonly string[];
+}
+
 export interface KafkaClusterState {
   readonly id: ZnodeLookupResult<LensZnodeWithJson>;
   readonly controller: ZnodeLookupResult<LensZnodeWithJson>;
@@ -54,6 +64,10 @@ export interface KafkaClusterState {
   readonly partitions: readonly KafkaPartition[];
   readonly deletions: readonly LensZnodeMetadata[];
   readonly overrides: readonly KafkaConfigOverride[];
+  /** The entries of /admin/reassign_partitions whose partition does not exist. */
+  readonly staleReassignments: readonly KafkaReassignment[];
+  /** /migration, if it has no data. Only Kafka's security tool creates it so, and no migration has written it. */
+  readonly emptyMigration: LensZnodeMetadata | null;
 }
 
 /**
@@ -63,10 +77,10 @@ export interface KafkaClusterState {
 export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterState> {
   const [
     id,
-    { controller, isMigrated, mayBeMigrated },
+    { controller, isMigrated, mayBeMigrated, emptyMigration },
     { registered, registrations },
     deletions,
-    plan,
+    reassignments,
     topics,
     configs,
   ] = await Promise.all([
@@ -74,7 +88,7 @@ export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterStat
     readController(tree.decisive),
     readRegistrations(tree),
     readChildren(tree, 'admin/delete_topics', (path) => tree.stat(path)),
-    readReassignmentPlan(tree),
+    readReassignments(tree),
     readTopics(tree),
     listConfigEntities(tree),
     // A broker whose disk has failed stays registered, and notifies the controller through this znode.
@@ -84,12 +98,14 @@ export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterStat
   const knowsBrokers = registered !== undefined && !isMigrated && !(mayBeMigrated && controller === undefined);
   const isGone = (broker: string): boolean => knowsBrokers && !alive.has(broker);
   const knowsAssignments = tree.reader.hasReadEverythingExcept(tree.path('config')) && !mayBeMigrated;
-  const [owners, { overrides, findMinIsr, states, started, deletedTopics }] = await Promise.all([
+  const [owners, staleReassignments, { overrides, findMinIsr, states, started, deletedTopics }] = await Promise.all([
     tree.reader.source.owners(registrations.flatMap(({ session }) => session ?? [])),
+    findStaleReassignments(tree, reassignments, topics),
     readPartitionZnodes(tree, { topics, deletions, configs }, isGone),
   ]);
   for (const { name } of started) alive.add(name);
 
+  const plan = new Map(reassignments.map(({ name, targets }) => [name, targets]));
   const partitions = states.map((each) => toKafkaPartition(each, { isGone, deletedTopics, plan, findMinIsr }));
   const partitionsByBroker = groupByKeys(partitions, ({ replicas }) => replicas);
   const nodes = new Map([...registrations, ...started].map((node) => [node.name, node]));
@@ -111,7 +127,8 @@ export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterStat
   // runs in ZooKeeper mode, so the znodes can be outdated only if no broker is registered.
   const mayBeOutdated = mayBeMigrated && alive.size === 0;
   const flags = { isMigrated, mayBeOutdated, knowsAssignments };
-  return { id, controller, ...flags, brokers, isGone, topics, partitions, deletions, overrides };
+  const leftovers = { staleReassignments, emptyMigration };
+  return { id, controller, ...flags, ...leftovers, brokers, isGone, topics, partitions, deletions, overrides };
 }
 
 const readChildren = async <T>(tree: LensTree, parent: string, read: (path: string) => Promise<T>) =>
@@ -154,23 +171,45 @@ async function readPartitionZnodes(
  * this znode as persistent, so the check also works on an export that omits ephemeral znodes.
  */
 async function readController(tree: LensTree) {
-  const znode = await tree.readJson('controller', 'brokerid');
+  const [znode, migration] = await Promise.all([tree.readJson('controller', 'brokerid'), tree.stat('migration')]);
   const controller = znode === null && tree.live === undefined ? undefined : znode;
   const isMigrated = (asInteger(controller?.json['kraftControllerEpoch']) ?? -1) >= 0;
-  const mayBeMigrated = isMigrated || (controller == null && (await tree.stat('migration')) !== null);
-  return { controller, isMigrated, mayBeMigrated };
+  const emptyMigration = migration?.stat.dataLength === 0 ? migration : null;
+  const mayBeMigrated = isMigrated || (controller == null && migration !== null && emptyMigration === null);
+  return { controller, isMigrated, mayBeMigrated, emptyMigration };
 }
 
-async function readReassignmentPlan(tree: LensTree): Promise<KafkaClusterStateForPartitions['plan']> {
-  const entries = asArrayOrEmpty((await tree.readJson('admin/reassign_partitions'))?.json['partitions']).map(
-    asObjectOrEmpty,
+async function readReassignments(tree: LensTree): Promise<KafkaReassignment[]> {
+  const znode = await tree.readJson('admin/reassign_partitions');
+  if (znode == null) return [];
+
+  return asArrayOrEmpty(znode.json['partitions'])
+    .map(asObjectOrEmpty)
+    .map((entry) => {
+      const topic = asStringOrEmpty(entry['topic']);
+      const index = asStringOrEmpty(entry['partition']);
+      return { name: `${topic}-${index}`, path: znode.path, topic, index, targets: asStringArray(entry['replicas']) };
+    });
+}
+
+/** `topics` can be a sample, and omits unreadable topics, so the absence of any other topic is checked. */
+async function findStaleReassignments(
+  tree: LensTree,
+  reassignments: readonly KafkaReassignment[],
+  topics: readonly LensZnodeWithJson[],
+): Promise<KafkaReassignment[]> {
+  const topicsByName = new Map(topics.map((topic) => [topic.name, topic]));
+  const otherNames = new Set(reassignments.map(({ topic }) => topic).filter((name) => !topicsByName.has(name)));
+  const missingNames = new Set(
+    await tree.mapConcurrently(tree.reader.takeSample([...otherNames]), async (name) =>
+      (await tree.stat(`brokers/topics/${name}`)) === null ? name : null,
+    ),
   );
-  return new Map(
-    entries.map(({ topic, partition, replicas }) => [
-      `${asStringOrEmpty(topic)}-${asStringOrEmpty(partition)}`,
-      asStringArray(replicas),
-    ]),
-  );
+
+  return reassignments.filter(({ topic: name, index }) => {
+    const topic = topicsByName.get(name);
+    return topic === undefined ? missingNames.has(name) : listReplicas({ topic, index }).length === 0;
+  });
 }
 
 const listReplicas = ({ topic, index }: Omit<KafkaPartitionZnodes, 'state'>): string[] =>

@@ -1,6 +1,6 @@
 /**
- * The messages for problems that the app detects in Kafka's znodes. The product tests reproduce these problems on a
- * real Kafka cluster, and run the commands that the messages suggest.
+ * The messages for problems that the app detects in Kafka's znodes. The product tests reproduce the confirmed ones on
+ * a real Kafka cluster, and run the commands that the messages suggest.
  */
 
 import { defineLensTexts } from '../kit/templates.ts';
@@ -182,6 +182,20 @@ export const KAFKA_FINDING_TEXTS = defineLensTexts('kafkaFindings', {
       },
     ],
   },
+  // KafkaController.processZkPartitionReassignment runs only when the znode is created or a controller is elected.
+  moveStale: {
+    severity: 'warning',
+    confidence: 'inferred',
+    title: { en: 'A reassignment names {n|a partition that does|partitions that do} not exist: {names}' },
+    text: {
+      en: 'The topic may have been deleted, so this reassignment cannot complete. While {path} exists, tools that start reassignments through ZooKeeper cannot start another.',
+    },
+    steps: [
+      {
+        en: 'If the entry stays, restart the broker that is the controller. The next controller reads the plan again, and drops the partitions that do not exist.',
+      },
+    ],
+  },
   notPreferred: {
     severity: 'info',
     confidence: 'confirmed',
@@ -206,6 +220,17 @@ export const KAFKA_FINDING_TEXTS = defineLensTexts('kafkaFindings', {
     text: {
       en: 'Clients on other hosts or in other containers cannot connect to the broker’s loopback address. To allow remote clients, set advertised.listeners.',
     },
+  },
+  migrationEmpty: {
+    severity: 'info',
+    confidence: 'inferred',
+    title: { en: 'The empty znode {path} can hang a migration to KRaft' },
+    text: {
+      en: 'zookeeper-security-migration.sh creates this znode without data. It does no harm in ZooKeeper mode, but a KRaft controller without the fix for KAFKA-19480 cannot parse it, and retries forever.',
+    },
+    steps: [
+      { en: 'Before you migrate, check that {path} is still empty, and delete it. The controller creates it again.' },
+    ],
   },
   migrated: {
     severity: 'info',

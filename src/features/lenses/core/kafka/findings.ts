@@ -57,7 +57,7 @@ function mayBeRestarting({ holds }: KafkaBroker): boolean {
 
 /** Returns the findings, with causes listed before their consequences. */
 export function findKafkaProblems(cluster: KafkaClusterState, tree: LensTree): LensFinding[] {
-  const { brokers, isMigrated, mayBeOutdated } = cluster;
+  const { brokers, isMigrated, mayBeOutdated, staleReassignments, emptyMigration } = cluster;
   const unregistered = brokers.filter(({ node }) => node === null);
   const down = unregistered.filter((broker) => !mayBeRestarting(broker));
   const downIds = new Set(down.map(({ name }) => name));
@@ -75,6 +75,8 @@ export function findKafkaProblems(cluster: KafkaClusterState, tree: LensTree): L
     ...findControllerProblems(analysis),
     ...findPartitionProblems(analysis),
     ...findDeletionProblems(analysis),
+    ...createFindings('moveStale', staleReassignments),
+    ...createFindings('migrationEmpty', emptyMigration === null ? [] : [emptyMigration]),
   ];
   return [
     ...createFindings('migrated', isMigrated ? [{ name: '', path: tree.root }] : []),

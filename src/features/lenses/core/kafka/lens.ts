@@ -4,7 +4,7 @@ import type { LensCell, ReplicaSyncState, LensQuestionAndAnswer, LensTable, Loca
 import { SECRET_MASK } from '#core/values/secrets.ts';
 import { asInteger, asStringOrEmpty, flattenToDisplayFields, maskAndTruncateValue } from '../kit/fields.ts';
 import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderLensTemplate, formatLocalizedDuration } from '../kit/phrases.ts';
+import { formatLocalizedCounts, formatNameList, renderLensTemplate, formatLocalizedDuration } from '../kit/phrases.ts';
 import {
   createLensQuestionAndAnswer,
   groupByKeys,
@@ -80,14 +80,18 @@ function buildHeadline({ partitions, mayBeOutdated }: KafkaClusterState, tree: L
   );
 }
 
-function buildAnswers({
-  id,
-  controller,
-  isMigrated,
-  brokers,
-  partitions,
-  knowsAssignments,
-}: KafkaClusterState): LensQuestionAndAnswer[] {
+function describeReassignments(cluster: KafkaClusterState): LocalizedText | undefined {
+  const { partitions, staleReassignments, knowsAssignments } = cluster;
+  const moving = partitions.filter(({ is }) => is.moving);
+  if (moving.length > 0 || staleReassignments.length === 0 || !knowsAssignments)
+    return formatNamesOrNone(moving, knowsAssignments);
+
+  const names = formatNameList(staleReassignments.map(({ name }) => name));
+  return renderLensTemplate(KAFKA_LABELS.onlyStaleMoves, { names });
+}
+
+function buildAnswers(cluster: KafkaClusterState): LensQuestionAndAnswer[] {
+  const { id, controller, isMigrated, brokers, knowsAssignments } = cluster;
   const template = isMigrated ? KAFKA_LABELS.kraftController : KAFKA_LABELS.controls;
   const controllerText =
     controller &&
@@ -114,13 +118,7 @@ function buildAnswers({
         knowsAssignments,
       ),
     ),
-    createLensQuestionAndAnswer(
-      KAFKA_LENS_QUESTION_TEXTS.moving,
-      formatNamesOrNone(
-        partitions.filter(({ is }) => is.moving),
-        knowsAssignments,
-      ),
-    ),
+    createLensQuestionAndAnswer(KAFKA_LENS_QUESTION_TEXTS.moving, describeReassignments(cluster)),
     createLensQuestionAndAnswer(
       KAFKA_LENS_QUESTION_TEXTS.clusterId,
       clusterIdText === null ? LOCALIZED_NONE : clusterIdText,

@@ -16,6 +16,7 @@ export const KAFKA_LABELS = defineLensTexts('kafkaLabels', {
   kraftController: { en: 'KRaft controller {id}, registered {age} ago' },
   controls: { en: 'broker {id}, elected {age} ago' },
   clusterId: { en: '{id}, created {age} ago. A broker cannot start if its meta.properties has a different cluster ID' },
+  onlyStaleMoves: { en: 'none that exists, but the plan in ZooKeeper still names {names}' },
   within: { en: 'in {time}' },
   atTimeout: { en: 'after zookeeper.session.timeout.ms' },
   gone: { en: 'offline' },

@@ -180,6 +180,30 @@ describe('topics', () => {
     expect(await findProblems(plan([1, 2]), LATER)).not.toContain('moveStuck');
   });
 
+  describe('an entry of /admin/reassign_partitions', () => {
+    const plan = (topic: string, partition: number): TreeFixture => ({
+      ...load('healthy'),
+      '/kafka/admin/reassign_partitions': createPersistentZnodeFixture({
+        partitions: [{ topic, partition, replicas: [1, 2] }],
+      }),
+    });
+
+    test.each([
+      ['deleted', 0],
+      ['orders', 9],
+    ])('is a warning if the partition %s-%i does not exist', async (topic, partition) => {
+      expect(await findProblems(plan(topic, partition))).toEqual(['moveStale']);
+      const { answers } = await readLensReportSummary('kafka', plan(topic, partition));
+      expect(answers[2]?.answer).toContain(`still names ${topic}-${partition}`);
+    });
+
+    test('is no warning if its partition exists, or its topic is unreadable', async () => {
+      const denied = (path: string): boolean => path === '/kafka/brokers/topics/orders';
+      expect(await findProblems(plan('orders', 0))).toEqual([]);
+      expect(await findProblems(plan('orders', 0), { denied })).toEqual([]);
+    });
+  });
+
   test('a failed disk is reported when it lasts', async () => {
     expect(await findProblems(load('disk-failed'), LATER)).toEqual(['deletionSlow', 'underReplicated']);
   });
@@ -254,6 +278,15 @@ describe('migration to KRaft', () => {
     expect((await readLensReportSummary('kafka', scene, { hasEphemerals: false })).codes).toContain('migrated');
     expect(await findProblems(scene, LATER)).toEqual([]);
     expect(await findProblems(scene, { ...LATER, denied: (path) => path === '/kafka/controller' })).toEqual([]);
+  });
+
+  test('a /migration without data is information, and no sign of a migration', async () => {
+    const scene = { ...load('healthy'), '/kafka/migration': createPersistentZnodeFixture() };
+    expect((await readFixtureReport('kafka', scene))?.findings).toContainEqual(
+      expect.objectContaining({ code: 'migrationEmpty', severity: 'info' }),
+    );
+    expect((await readLensReportSummary('kafka', scene, { hasEphemerals: false })).headline).not.toMatch(/out of date/);
+    expect((await readLensReportSummary('kafka', load('migration'))).codes).not.toContain('migrationEmpty');
   });
 
   test('without a broker in ZooKeeper mode, the state may be outdated and problems are only inferred', async () => {

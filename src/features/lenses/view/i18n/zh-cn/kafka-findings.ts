@@ -61,6 +61,11 @@ export const kafkaFindings: LensTranslations<typeof en.KAFKA_FINDING_TEXTS> = {
     'moveStuck.steps.0': '列出进行中的重分配任务，然后启动 Broker {gone}。',
     'moveStuck.steps.1':
       '也可以取消重分配。请将 FILE 替换为发起重分配时使用的 JSON 文件。限流配置会保留，因为 Kafka 无法清除已停止的 Broker 上的限流。',
+    'moveStale.title': '重分配任务中含有不存在的分区：{names}',
+    'moveStale.text':
+      '该 Topic 可能已被删除，因此重分配无法完成。只要 {path} 存在，通过 ZooKeeper 发起重分配的工具就无法发起新的任务。',
+    'moveStale.steps.0':
+      '如果该条目一直存在，请重启担任 Controller 的 Broker。新的 Controller 会重新读取任务，并移除不存在的分区。',
     'notPreferred.title': '{n} 个分区的 Leader 不是优先副本',
     'notPreferred.text':
       '优先副本已在 ISR 中，但不是分区的 Leader，因此各 Broker 的负载可能不均衡。如果开启了 auto.leader.rebalance.enable，Kafka 会自动把 Leader 切回优先副本。',
@@ -68,6 +73,10 @@ export const kafkaFindings: LensTranslations<typeof en.KAFKA_FINDING_TEXTS> = {
     'loopback.title': 'Broker {names} 只对外公布了回环地址',
     'loopback.text':
       '其他主机上或其他容器中的客户端无法通过回环地址连接该 Broker。如需允许远程连接，请设置 advertised.listeners。',
+    'migrationEmpty.title': '空节点 {path} 可能导致迁移到 KRaft 时卡住',
+    'migrationEmpty.text':
+      'zookeeper-security-migration.sh 会创建这个没有数据的节点。它在 ZooKeeper 模式下没有影响，但未修复 KAFKA-19480 的 KRaft Controller 无法解析它，会一直重试。',
+    'migrationEmpty.steps.0': '迁移前，请确认 {path} 仍为空，然后将其删除。Controller 会重新创建该节点。',
     'migrated.title': '此集群由 KRaft Controller 管理',
     'migrated.text':
       '迁移到 KRaft 时，/controller 会变为持久节点，属于正常现象；删除该节点是回滚迁移的步骤之一。KRaft 模式的 Broker 不会注册到 ZooKeeper。迁移完成后，Kafka 不再更新 ZooKeeper 中的节点。',

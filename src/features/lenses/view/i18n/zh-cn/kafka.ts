@@ -14,6 +14,7 @@ export const kafkaLabels: LensTranslations<typeof en.KAFKA_LABELS> = {
     kraftController: 'KRaft Controller {id}，注册于 {age}前',
     controls: 'Broker {id}，{age}前当选',
     clusterId: '{id}，创建于 {age}前。meta.properties 中的集群 ID 与此不一致时，Broker 无法启动',
+    onlyStaleMoves: '现有分区均未重分配，但 ZooKeeper 中的任务仍包含 {names}',
     within: '{time}后',
     atTimeout: 'zookeeper.session.timeout.ms 超时后',
     gone: '离线',
