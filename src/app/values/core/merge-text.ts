@@ -4,7 +4,8 @@
  */
 
 import { FIELD_PARSERS } from '#core/values/fields/parsers.ts';
-import { guessFieldSyntax } from '#core/values/fields/guess-syntax.ts';
+import { isPropertiesName } from '#core/values/properties-text.ts';
+import { guessFieldSyntax, isLineOfSeveralPairs } from '#core/values/fields/guess-syntax.ts';
 import { getFingerprint } from '#core/values/fields/meaning.ts';
 import { hasFields } from '#core/values/fields/read-settings.ts';
 import {
@@ -61,6 +62,11 @@ export async function mergeText(sides: Sides<string>, name = ''): Promise<TextMe
       : { text: mergePlainText(texts), isParsed: false },
   );
   if (!(result instanceof MergeConflictError)) return result;
+
+  // The parser takes `host=a&port=1` for the one property `host`, which the user may not have changed.
+  const hasSeveralPairs = syntax === 'properties' && !isPropertiesName(name) && texts.some(isLineOfSeveralPairs);
+  if (hasSeveralPairs && ['bothChanged', 'changedAndRemoved'].includes(result.conflict.reason))
+    return { reason: 'severalPairs' };
 
   // The diff formats a value of one line, so a line number would only mislead.
   const { line: _line, ...withoutLine } = result.conflict;

@@ -16,6 +16,7 @@ export type ConflictReason =
   | 'bothChanged'
   | 'bothAdded'
   | 'changedAndRemoved'
+  | 'severalPairs'
   | 'scalarList'
   | 'sameListPosition'
   | 'moved'

@@ -250,3 +250,20 @@ test('a line that only one side has is attributed to whoever added it there, or 
     theirs: ['theirs', 'mine', 'theirs'],
   });
 });
+
+test.each(['&', ';', ' ', ','])('a conflict in pairs that %j separates does not blame the first key', async (sign) => {
+  const toText = (host: string, port: number): string => `host=${host}${sign}port=${port}`;
+  expect(await mergeText([toText('a', 1), toText('b', 1), toText('a', 2)])).toEqual({ reason: 'severalPairs' });
+});
+
+test.each([
+  ['a URL', 'url=http://h/?a=1&b=1', ''],
+  ['a properties file', 'url=a=1&b=1', '/app.properties'],
+])('a conflict in the one property of %s names that property', async (_case, base, name) => {
+  const sides = [base, base.replace('a=1', 'a=2'), base.replace('b=1', 'b=2')] as const;
+  expect(await mergeText(sides, name)).toEqual({ reason: 'bothChanged', path: ['url'] });
+});
+
+test('a line of several pairs that one side changed is merged', async () => {
+  expect(await merge('host=a&port=1', 'host=b&port=1', 'host=a&port=1\nmax=2')).toBe('host=b&port=1\nmax=2');
+});

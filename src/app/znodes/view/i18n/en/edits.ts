@@ -59,6 +59,7 @@ export const editsMessages = {
     bothChanged: 'both sides changed the same setting',
     bothAdded: 'both sides added the same name or item',
     changedAndRemoved: 'one side changed what the other removed or replaced',
+    severalPairs: 'both sides changed a line of several key=value pairs, which cannot be merged in parts',
     scalarList: 'both sides changed the same list of values',
     sameListPosition: 'both sides changed the same position in a list',
     moved: 'a move makes the order unclear',

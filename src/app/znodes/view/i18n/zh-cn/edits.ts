@@ -61,6 +61,7 @@ export const editsMessages: TranslationOf<typeof en> = {
     bothChanged: '双方修改了同一个配置项',
     bothAdded: '双方添加了相同的名称或列表项',
     changedAndRemoved: '一方修改的内容已被另一方删除或替换',
+    severalPairs: '双方修改了含多个键值对的同一行，而这样的行无法按键合并',
     scalarList: '双方修改了同一个值列表',
     sameListPosition: '双方修改了列表中的同一位置',
     moved: '有内容被移动，无法确定顺序',
