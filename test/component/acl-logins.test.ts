@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { defineComponent, h } from 'vue';
+import AddCredentialsButton from '#app/acl/view/AddCredentialsButton.vue';
 import AclTab from '#app/acl/view/AclTab.vue';
 import { ACL_TEMPLATES } from '#app/acl/view/acl-templates.ts';
 import { useAclStore } from '#app/acl/view/stores/acl.ts';
@@ -113,4 +114,30 @@ test.each([
   await openAclTab();
   await addUser(password, button);
   await waitUntilSavable();
+});
+
+test('Add user trims the name but not the password, so that the login of the connection form matches', async () => {
+  const { readAcl } = await openAclTab(' pw ');
+  await click('Add user…');
+  await fill('User', '  ');
+  await fill('Password', ' pw ');
+  expect(await isDisabled('Restrict to this user')).toBe(true);
+
+  await fill('User', ' bob ');
+  await click('Add with all permissions');
+  await waitUntilSavable();
+  await click('Save');
+  await waitFor(() => expect(readAcl(PATH)).toContain(toEntry(' pw ')));
+});
+
+test('Add credentials trims the name', async () => {
+  const { connectionId, show, create } = await logInWith();
+  create('/private', toEntry('pw'));
+  let isAdded = false;
+  await show(() => h(AddCredentialsButton, { connectionId, path: '/private', onAdded: () => (isAdded = true) }));
+  await click('Add credentials…');
+  await fill('User', ' bob ');
+  await fill('Password', 'pw');
+  await click(/^Add$/);
+  await waitFor(() => expect(isAdded).toBe(true));
 });

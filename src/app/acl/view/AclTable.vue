@@ -82,7 +82,7 @@ async function hashPassword(index: number): Promise<void> {
   const credentials = id === undefined ? null : findPlaintextDigestPassword(id);
   if (credentials === null) return;
   try {
-    const digestId = await acls.computeDigestId(credentials.user, credentials.password);
+    const digestId = await acls.computeDigestId(credentials.user.trim(), credentials.password);
     if (acl.value[index]?.id === id) updateEntry(index, { id: { scheme: 'digest', id: digestId } });
   } catch (thrown) {
     toasts.showError(t('node.digest.failed'), thrown);

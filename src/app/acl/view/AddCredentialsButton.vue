@@ -61,7 +61,7 @@ const isValid = computed(
   () =>
     form.secret !== '' &&
     (isDigest.value
-      ? form.user !== '' && userProblem.value === undefined
+      ? form.user.trim() !== '' && userProblem.value === undefined
       : form.scheme.trim() !== '' && schemeProblemKey.value === null),
 );
 const kinds = computed(() => [
@@ -78,7 +78,7 @@ async function add(): Promise<boolean> {
   isStillDenied.value = false;
   const entered = {
     scheme: isDigest.value ? 'digest' : form.scheme.trim(),
-    user: isDigest.value ? form.user : '',
+    user: isDigest.value ? form.user.trim() : '',
     secret: form.secret,
   };
   deniedDigest.value = isDigest.value ? { user: entered.user, password: entered.secret } : undefined;

@@ -17,7 +17,9 @@ const { t } = useText();
 const acls = useAclStore();
 const newPasswords = useNewPasswordsStore();
 
-const user = ref<string>('');
+const typedUser = ref<string>('');
+/** The connection form trims the name too, so an ID with spaces would match no login. */
+const user = computed(() => typedUser.value.trim());
 const showsReminder = ref<boolean>(false);
 const password = ref<string>('');
 const isRevealed = ref<boolean>(false);
@@ -51,7 +53,7 @@ onMounted(() => fields.value?.querySelector('input')?.focus());
     @keydown.escape.stop="emit('close')"
   >
     <div ref="fields" class="fields" :title="t('node.digest.text')" @keydown.enter.prevent.stop="add(Perms.READ)">
-      <TextField v-model="user" :label="t('node.digest.user')" :problem="userProblem" />
+      <TextField v-model="typedUser" :label="t('node.digest.user')" :problem="userProblem" />
       <TextField v-model="password" :type="isRevealed ? 'text' : 'password'" :label="t('node.digest.password')" />
       <Button
         class="reveal"
