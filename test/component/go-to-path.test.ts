@@ -150,16 +150,16 @@ test.for([5_001, null])('if the server reports %s znodes, a row reads the names 
 });
 
 test.for([
-  ['kafka/brokers/idz/1', 'focus'],
-  ['orders state', 'run'],
-] as const)('without a match for %s, Enter opens Search with the action %s', async ([text, action]) => {
+  ['shop/application', 'path shop name application'],
+  ['orders state', 'path orders name state'],
+] as const)('without a match for %s, Enter searches for %s', async ([text, filter]) => {
   const { type, connectionId } = await openField(5_001);
   const { search, names } = useSearchStore().of(connectionId);
   await type(text);
   await findControl('Read all names');
 
   await press(FIELD, 'Enter');
-  await waitFor(() => expect(search.pendingAction).toBe(action));
+  await waitFor(() => expect(search).toMatchObject({ pendingAction: 'run', typed: filter }));
   expect(names.state.phase).toBe('idle');
 });
 

@@ -2,6 +2,7 @@
 
 import { expect, test, vi } from 'vitest';
 import { h } from 'vue';
+import type { ProfileDraft } from '#app/connections/contract/connections.ts';
 import { usePathListsStore } from '#app/tree/view/stores/path-lists.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import TitleBarNavigation from '#app/window/view/TitleBarNavigation.vue';
@@ -14,8 +15,8 @@ import { openWindow } from './support/window.ts';
 const PATH_FIELD = 'Go to path or run a command';
 const AGE_NOTE = 'Newer znodes may be missing';
 
-async function openSearch() {
-  const window = await openWindow();
+async function openSearch(profile: Partial<ProfileDraft> = {}) {
+  const window = await openWindow(profile);
   const { harness, connectionId } = window;
   for (const path of ['/apps', '/apps/orders', '/apps/billing', '/topics', '/topics/orders'])
     harness.ensemble.put(path);
@@ -81,6 +82,31 @@ test('Go to path finds every name after one search, and starts no scan by itself
   await waitForText(AGE_NOTE);
   await findControl('Search the whole tree again for “no-such-name”');
   expect(calls.mock.calls.filter(([, name]) => name !== 'tree.stats')).toEqual([]);
+});
+
+test('Enter in Go to path searches for the fragments of a path, and then offers to search the data', async () => {
+  const { harness, connectionId, suggest } = await openSearch();
+  const { search } = useSearchStore().of(connectionId);
+  const listHits = (): string[] => search.hits.map(({ path }) => path);
+  harness.ensemble.put('/apps/billing/url', 'jdbc:mysql://db-9/invoices');
+
+  await suggest('ord/pool');
+  await press(PATH_FIELD, 'Enter');
+  await waitFor(() => expect(listHits()).toEqual(['/apps/orders/pool']));
+
+  await suggest('db-9/invoices');
+  await press(PATH_FIELD, 'Enter');
+  await waitForText('No znodes with a matching name');
+  await click('Search in data');
+  await waitFor(() => expect(listHits()).toEqual(['/apps/billing/url']));
+});
+
+test('on production, Enter in Go to path only fills in the filter', async () => {
+  const { connectionId, suggest } = await openSearch({ environment: 'production' });
+  await suggest('ord/pool');
+  await press(PATH_FIELD, 'Enter');
+  await waitFor(async () => expect(await getFilter()).toBe('path ord name pool'));
+  expect(useSearchStore().of(connectionId).search).toMatchObject({ pendingAction: null, ran: '' });
 });
 
 test('a search that skips a subtree keeps no list, and that of a subtree does not replace a larger one', async () => {

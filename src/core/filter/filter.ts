@@ -77,10 +77,10 @@ export function listFilterConditions(filter: NodeFilter, skipNegated = false): F
   return skipNegated && filter.on === 'not' ? [] : filter.of.flatMap((each) => listFilterConditions(each, skipNegated));
 }
 
-/** Whether the filter searches only by znode name. It may also limit the search to a subtree with `below`. */
+/** Whether the filter searches only by name or path. It may also limit the search to a subtree with `below`. */
 export function isNameOnlyFilter(filter: NodeFilter): boolean {
   const conditions = listFilterConditions(filter).filter(({ on }) => on !== 'below');
-  return conditions.length > 0 && conditions.every(({ on }) => on === 'name');
+  return conditions.length > 0 && conditions.every(({ on }) => on === 'name' || on === 'path');
 }
 
 export const listFieldConditions = (filter: NodeFilter, keyword: FieldCondition['keyword']): FieldCondition[] =>

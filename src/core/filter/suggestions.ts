@@ -30,22 +30,25 @@ const COMPLETIONS: Readonly<Partial<Record<ExpectedFilterToken, readonly string[
   right: PERMISSIONS.map(([name]) => name),
 };
 
+/** Returns the text of a condition that a search anywhere in the data would widen, or null for any other. */
+function findTextToBroaden(condition: NodeFilter): string | null {
+  if (!('pattern' in condition)) return null;
+  return condition.pattern.how === (condition.on === 'value' ? 'equals' : 'contains') ? condition.pattern.text : null;
+}
+
 /**
- * Suggests a broader filter, which searches for the same text anywhere in the znode data. The given filter must have a
- * single text condition: the name or path contains the text, or the data equals the text. Returns null for any other
- * filter.
+ * Suggests a broader filter, which searches for the same texts anywhere in the znode data. Each condition of the given
+ * filter must say that the name or path contains a text, or that the data equals it. Returns null for any other filter.
  */
 export function suggestBroaderFilter(filter: NodeFilter): string | null {
-  const [only, second] = listFilterConditions(filter, true).filter(({ on }) => on !== 'below');
-  if (
-    only === undefined ||
-    second !== undefined ||
-    !('pattern' in only) ||
-    only.pattern.how !== (only.on === 'value' ? 'equals' : 'contains')
-  )
-    return null;
+  const conditions = listFilterConditions(filter, true).filter(({ on }) => on !== 'below');
+  const texts = conditions.map(findTextToBroaden).filter((text) => text !== null);
+  const areAllRequired = conditions.length === 1 || (filter.on === 'all' && filter.of.every((each) => !('of' in each)));
+  if (texts.length === 0 || texts.length < conditions.length || !areAllRequired) return null;
+
   const root = getFilterRootPath(filter);
-  return `${root === '/' ? '' : `below ${quoteFilterTextIfNeeded(escapeForDisplay(root))} `}value ${quoteFilterTextIfNeeded(only.pattern.text)}`;
+  const scope = root === '/' ? [] : [`below ${quoteFilterTextIfNeeded(escapeForDisplay(root))}`];
+  return [...scope, ...texts.map((text) => `value ${quoteFilterTextIfNeeded(text)}`)].join(' ');
 }
 
 /** Matches alternatives, such as `{a,b}`, which only `like` interprets. */

@@ -29,14 +29,10 @@ import { listPaletteEntries, type CommandPaletteEntry } from './palette-entries.
 const MAX_NAME_MATCHES = 8;
 const MAX_COMMAND_MATCHES = 5;
 
-/** Converts words to a search filter. The last word matches the name, and the others match the path. */
+/** Converts the fragments of names to a search filter. The last one matches the name, and the others the path. */
 const toSearchFilter = (text: string): string =>
-  text
-    .split(/\s+/)
-    .map(
-      (term, at, all) =>
-        `${at < all.length - 1 || term.includes('/') ? 'path' : 'name'} ${quoteFilterTextIfNeeded(term)}`,
-    )
+  (text.match(/[^\s/]+/g) ?? [])
+    .map((fragment, at, all) => `${at < all.length - 1 ? 'path' : 'name'} ${quoteFilterTextIfNeeded(fragment)}`)
     .join(' ');
 
 const LINK = /^\s*zk:\/\//i;
@@ -115,8 +111,7 @@ function listScanActions(connectionId: string, text: string): PathFieldAction[] 
     id: 'search',
     label: t(isCovered ? provider.repeatLabel : provider.label, { text }),
     icon: Search,
-    // A typo in a path and Enter must not start a scan.
-    run: () => provider.open(connectionId, toSearchFilter(text), text.includes('/') ? 'focus' : 'run'),
+    run: () => provider.open(connectionId, toSearchFilter(text)),
   };
 
   const reader = provider.getNameReader(connectionId);

@@ -100,7 +100,7 @@ export const nodeNameSearchProviders = defineExtensionPoint<{
   readonly label: MessageKey;
   /** The label while the field suggests the paths of an earlier search. */
   readonly repeatLabel: MessageKey;
-  /** Shows the search. With `focus`, the user has to start it. */
-  readonly open: (connectionId: string, filter: string, action: 'run' | 'focus') => void;
+  /** Shows the search. It starts by itself, except on production. */
+  readonly open: (connectionId: string, filter: string) => void;
   readonly getNameReader: (connectionId: string) => NodeNameReader;
 }>();

@@ -112,7 +112,7 @@ nodeNameSearchProviders.addForAll({
   label: 'search.wholeTree',
   repeatLabel: 'search.wholeTreeAgain',
   getNameReader,
-  open: (connectionId, filter, action) => useSearchStore().showSearch(connectionId, filter, action),
+  open: (connectionId, filter) => useSearchStore().showSearch(connectionId, filter, 'run'),
 });
 
 statusBarWarningProviders.addForAll(({ connectionId }) => findNameReadStatus(connectionId));

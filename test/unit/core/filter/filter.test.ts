@@ -206,6 +206,17 @@ test('completions and a broader filter are suggested for the typed text', () => 
 });
 
 test.each([
+  ['path orders name application', 'value orders value application'],
+  ['below /a orders pool', 'below /a value orders value pool'],
+  ['orders or billing', null],
+  ['orders (pool or cache)', null],
+  ['orders size > 5', null],
+  ['below /a', null],
+])('the broader filter for %s is %s', (text, expected) => {
+  expect(suggestBroaderFilter(parseOrThrow(text))).toBe(expected);
+});
+
+test.each([
   ['path /a/{b,c}', 'path like "/a/{b,c}"'],
   ['size > 1 name = {b,c}', 'name like "{b,c}"'],
   ['below /a/{b,c}', 'path like "/a/{b,c}{,/**}"'],
