@@ -21,6 +21,8 @@ export const SearchHit = v.object({
   excerpt: v.nullable(Excerpt),
   /** The excerpt as the window shows it. Set if the value has a secret. */
   maskedExcerpt: v.optional(Excerpt),
+  /** How often the excerpt's match occurs earlier in the value. Set for the window, which opens the value there. */
+  occurrence: v.optional(CountSchema),
   /** The entries as `scheme:id:perms`, with `x` for digest hashes. Set if the filter asks about the ACL and it is known. */
   acl: v.optional(v.array(v.string())),
 });

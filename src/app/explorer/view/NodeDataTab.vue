@@ -154,6 +154,8 @@ useNodeSaveAction({
       v-bind="model.editorProps"
       :wrap="inspector.preferences.wrapsLines"
       :hidden-secrets="model.secrets.forEditor.value"
+      :match="tab.requestedMatch"
+      @match-handled="tab.endMatchRequest"
       @cursor="model.setCursor"
       @keyboard="keyboard = $event"
     />

@@ -2,6 +2,7 @@
 
 import { shallowRef } from 'vue';
 import type { Stat } from '#core/model/stat.ts';
+import type { ValueMatch } from '#core/values/value-match.ts';
 
 /** The ID of a built-in tab, or of a tab that a feature added. */
 export type NodeViewTab = 'data' | 'children' | 'acl' | 'watch' | 'history' | (string & {});
@@ -12,6 +13,8 @@ export interface NodeTabRequest {
   readonly tab: NodeViewTab;
   /** The ID of the mode that the Children tab should show. */
   readonly childrenMode?: string;
+  /** The text that the Data tab should select. */
+  readonly match?: ValueMatch;
 }
 
 /** A request to show a sub-tab of an open znode. The znode's editor handles it, and then resets it to null. */

@@ -1,6 +1,7 @@
 /** Holds the sub-tabs of the znode editor and the selected one. */
 
-import { computed, ref, watch, type Ref } from 'vue';
+import { computed, ref, shallowRef, watch, type Ref } from 'vue';
+import type { ValueMatch } from '#core/values/value-match.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAclStore } from '../../acl/view/stores/acl.ts';
@@ -62,6 +63,7 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
   );
   const findEditedMode = () => childrenModeExtensions.items.find(({ hasEdits }) => hasEdits(connectionId, path))?.id;
   const selectedMode = ref<string>(findEditedMode() ?? chosenModes.get(connectionId) ?? 'list');
+  const requestedMatch = shallowRef<ValueMatch | null>(null);
 
   function selectTab(tab: NodeViewTab): void {
     selectedTab.value = tab;
@@ -88,6 +90,7 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
       if (request?.connectionId !== connectionId || request.path !== path) return;
       selectedTab.value = request.tab;
       selectedMode.value = request.childrenMode ?? selectedMode.value;
+      requestedMatch.value = request.match ?? null;
       nodeTabRequest.value = null;
     },
     { immediate: true },
@@ -112,5 +115,7 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
     childrenMode: selectedMode,
     selectChildrenMode,
     showEdits,
+    requestedMatch,
+    endMatchRequest: () => void (requestedMatch.value = null),
   };
 }

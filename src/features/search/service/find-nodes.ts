@@ -37,6 +37,7 @@ import type { FilterPreviewCollector } from '#core/filter/preview.ts';
 import type { TextRange } from '#core/filter/text-pattern.ts';
 import { unescapeValue } from '#core/filter/unescape.ts';
 import { cutExcerpt, MAX_CONTEXT_LENGTH, type Excerpt } from '#core/values/excerpt.ts';
+import { countEarlierOccurrences } from '#core/values/value-match.ts';
 
 interface FindOptions {
   /** Whether the caller cancels the search at a limit of hits. */
@@ -48,6 +49,8 @@ interface FindOptions {
   readonly unescape?: boolean;
   /** Finds what `maskedExcerpt` hides. It gets the whole value, because a secret's name may be on another line. */
   readonly findSecrets?: ((text: string, path: string) => readonly TextRange[]) | undefined;
+  /** Whether a hit gets its `occurrence`. */
+  readonly locatesMatches?: boolean | undefined;
 }
 
 interface RunningSearch extends FindOptions {
@@ -70,7 +73,7 @@ export async function findMatchingNodes(
   filter: NodeFilter,
   filterContext: FilterEvaluationContext,
   onHit: (hit: SearchHit) => void,
-  { preview, paths, unescape = true, mayStopEarly, findSecrets }: FindOptions = {},
+  { preview, paths, unescape = true, mayStopEarly, findSecrets, locatesMatches }: FindOptions = {},
 ): Promise<void> {
   const { source, counts } = context;
   const conditions = listFilterConditions(filter);
@@ -98,6 +101,7 @@ export async function findMatchingNodes(
     paths,
     unescape,
     findSecrets,
+    locatesMatches,
   };
   const isSliced = hasExpressions(filter) || fieldMatcher !== undefined;
   await scanSubtree(
@@ -205,10 +209,10 @@ function* locateMatch(
 const detach = (text: string): string => decodeUtf8(encodeUtf8(text));
 
 function buildExcerpts(
-  { findSecrets }: RunningSearch,
+  { findSecrets, locatesMatches }: RunningSearch,
   path: string,
   [text, { start, end }]: [string, TextRange],
-): Pick<SearchHit, 'excerpt' | 'maskedExcerpt'> {
+): Pick<SearchHit, 'excerpt' | 'maskedExcerpt' | 'occurrence'> {
   const range = { start, end: start + sliceText(text, start, Math.min(end, start + MAX_CONTEXT_LENGTH)).length };
   const cut = (secrets: readonly TextRange[]): Excerpt => {
     const { before, match, after } = cutExcerpt({ text, secrets }, range);
@@ -216,5 +220,9 @@ function buildExcerpts(
   };
 
   const secrets = findSecrets?.(text, path) ?? [];
-  return { excerpt: cut([]), ...(secrets.length > 0 && { maskedExcerpt: cut(secrets) }) };
+  return {
+    excerpt: cut([]),
+    ...(secrets.length > 0 && { maskedExcerpt: cut(secrets) }),
+    ...(locatesMatches && { occurrence: countEarlierOccurrences(text, range) }),
+  };
 }

@@ -107,6 +107,7 @@ export class TreeScanService {
             preview: collector,
             paths,
             findSecrets: findMaskedSpans,
+            locatesMatches: true,
           });
           return {
             ...context.counts,

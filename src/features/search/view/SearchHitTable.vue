@@ -34,7 +34,7 @@ const { connectionId, hits, grouped, excerpts, actions } = defineProps<{
   actions: readonly MenuAction[];
 }>();
 const selection = defineModel<RowSelection>('selection', { required: true });
-const emit = defineEmits<{ open: [path: string] }>();
+const emit = defineEmits<{ open: [hit: SearchHit] }>();
 const { t } = useText();
 const { bytes, number, shortTime } = useFormat();
 const app = useAppStore();
@@ -105,7 +105,7 @@ const choice = useRowSelection(
 
 function open(row: SearchHitRow): void {
   if ('rows' in row) collapsedGroups.value = toggleRowSelection(collapsedGroups.value, row.name);
-  else emit('open', row.path);
+  else emit('open', row);
 }
 
 function onKey(event: KeyboardEvent): void {

@@ -33,6 +33,7 @@ import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vue';
 import { saveLocalFileOrShowError } from '#app/shared/view/base/local-files.ts';
+import { nodeTabRequest } from '#app/explorer/view/node-tabs.ts';
 import { useBulkNodeCommands } from '#app/explorer/view/use-bulk-node-commands.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import SelectionActionBar from '#app/shared/view/components/patterns/SelectionActionBar.vue';
@@ -217,6 +218,12 @@ function deleteMatches(): void {
   dialogs.open({ kind: 'deleteJob', connectionId, path, filter: search.ran });
 }
 
+function openHit({ path, excerpt, occurrence = 0 }: SearchHit): void {
+  if (excerpt !== null)
+    nodeTabRequest.value = { connectionId, path, tab: 'data', match: { text: excerpt.match, occurrence } };
+  void tree.goTo(connectionId, path);
+}
+
 function fill(filter: string): void {
   Object.assign(search, { typed: filter, scope: 'name' });
   field.value?.focus();
@@ -361,7 +368,7 @@ watch(
         :actions="selectionActions"
         :grouped="layout === 'parents'"
         :excerpts="byValue"
-        @open="tree.goTo(connectionId, $event)"
+        @open="openHit"
       />
       <EmptyState v-else-if="state.phase === 'done'" compact drawing="empty" :title="noneTitle" :text="noneText">
         <Button v-if="valueSearchFilter" size="small" @click="start(valueSearchFilter)">{{

@@ -12,6 +12,7 @@
 import { useEventListener } from '@vueuse/core';
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import type { editor } from 'monaco-editor/editor';
+import { findValueMatch, type ValueMatch } from '#core/values/value-match.ts';
 import { onFlushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -22,7 +23,7 @@ import { useMonaco } from './load-monaco.ts';
 import { maskHiddenSecrets, type HiddenSecrets } from '../hidden-secrets.ts';
 import { LARGE_TEXT_LENGTH, createDocumentModel, replaceModelText } from './model-text.ts';
 import { restoreLineEndings } from './monaco-text.ts';
-import { SecretMasks } from './secret-masks.ts';
+import { SecretMasks, toEditorRange } from './secret-masks.ts';
 import { enableTabFocusEscape, type EditorKeyboardState } from './tab-focus-escape.ts';
 import {
   borrowModel,
@@ -45,6 +46,7 @@ const {
   revision = 0,
   document = undefined,
   hiddenSecrets = null,
+  match = null,
 } = defineProps<{
   language?: string | undefined;
   readOnly?: boolean | undefined;
@@ -62,11 +64,14 @@ const {
   document?: EditorDocument | null | undefined;
   /** What to draw as masks. `v-model` always holds the real text. */
   hiddenSecrets?: HiddenSecrets | null | undefined;
+  /** A search match to select as soon as the text has it. Reset it on `matchHandled`. */
+  match?: ValueMatch | null | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 const emit = defineEmits<{
   cursor: [position: { line: number; column: number }];
   keyboard: [state: EditorKeyboardState];
+  matchHandled: [];
 }>();
 
 const EMIT_THROTTLE_MS = 200;
@@ -194,6 +199,18 @@ function openRequestedFind(): void {
   });
 }
 
+/** The first text may come from a cache, so a match that it lacks waits for the next one. */
+function selectMatch(api: Monaco, codeEditor: editor.ICodeEditor, { model }: DocumentModel): void {
+  const found = match && findValueMatch(model.getValue(), match);
+  if (found === null) return;
+
+  const range = toEditorRange(model, found);
+  codeEditor.layout();
+  codeEditor.setSelection(range);
+  codeEditor.revealRangeInCenterIfOutsideViewport(range, api.editor.ScrollType.Immediate);
+  emit('matchHandled');
+}
+
 /** Applies all props in one step, so that the text of one document never enters the model of another. */
 function update(): void {
   const api = monaco.value;
@@ -209,6 +226,7 @@ function update(): void {
     if (state.text !== text.value || state.revision !== revision) replaceText(api, codeEditor, state);
     api.editor.setModelLanguage(state.model, getLanguage());
     markProblem(api, state);
+    selectMatch(api, codeEditor, state);
   }
   wasHidden = next === null;
   openRequestedFind();
@@ -239,14 +257,18 @@ function create(): void {
 
 // Creating an editor takes longer than a frame, so the plain text is painted first.
 watch([monaco, host], () => requestAnimationFrame(() => setTimeout(create)));
-watch(() => [shownDocument.value, text.value, revision, problem, language, wrap, getOptions()], update, {
+watch(() => [shownDocument.value, text.value, revision, problem, match, language, wrap, getOptions()], update, {
   flush: 'post',
 });
 // A save changes the stored text, and so hides a revealed secret.
 watch([() => hiddenSecrets?.isWholeValue, () => hiddenSecrets?.stored], () => masks?.hideAll(), { flush: 'post' });
 
-// Once the user has moved on, a late text must not take the focus.
-useEventListener(['pointerdown', 'keydown'], () => (isFindRequested = false), { capture: true });
+/** Once the user has moved on, a late text must not take the focus or move the cursor. */
+function cancelRequests(): void {
+  isFindRequested = false;
+  if (match !== null) emit('matchHandled');
+}
+useEventListener(['pointerdown', 'keydown'], cancelRequests, { capture: true });
 
 const unregisterFlush = onFlushPendingEdits(flush);
 onBeforeUnmount(() => {

@@ -20,7 +20,7 @@ const MASK_DECORATION = { inlineClassName: 'secret-mask', inlineClassNameAffects
 /** Every mask is redrawn on each keystroke. The last one extends over any further secrets. */
 const MAX_MASKS = 5_000;
 
-function toRange(model: editor.ITextModel, { start, end }: SecretSpan): IRange {
+export function toEditorRange(model: editor.ITextModel, { start, end }: SecretSpan): IRange {
   const { lineNumber: startLineNumber, column: startColumn } = model.getPositionAt(start);
   const { lineNumber: endLineNumber, column: endColumn } = model.getPositionAt(end);
   return { startLineNumber, startColumn, endLineNumber, endColumn };
@@ -92,14 +92,14 @@ export class SecretMasks {
     const spans = (this.#spans = hidden === null ? [] : findEditorSpans(model.getValue(), hidden));
     const previous = this.#revealed.getRange(0)?.getStartPosition();
     const touched = findSpanAt(spans, revealAt) ?? (previous && findSpanAt(spans, model.getOffsetAt(previous)));
-    const revealed = touched && isOnLine(toRange(model, touched), this.#editor.getPosition()?.lineNumber) && touched;
+    const revealed = touched && isOnLine(toEditorRange(model, touched), this.#editor.getPosition()?.lineNumber) && touched;
 
     const masked = spans.filter((span) => span !== revealed);
     const further = masked.splice(MAX_MASKS - 1);
     if (further.length > 0) masked.push(further.reduce(({ start }, { end }) => ({ start, end })));
 
-    this.#revealed.set(revealed ? [{ range: toRange(model, revealed), options: {} }] : []);
-    this.#masks.set(masked.map((span) => ({ range: toRange(model, span), options: MASK_DECORATION })));
+    this.#revealed.set(revealed ? [{ range: toEditorRange(model, revealed), options: {} }] : []);
+    this.#masks.set(masked.map((span) => ({ range: toEditorRange(model, span), options: MASK_DECORATION })));
 
     const hasSecrets = spans.length > 0;
     this.#hasSecrets.set(hasSecrets);
@@ -124,7 +124,7 @@ export class SecretMasks {
       if (!searchString || !model || !selection || isTyping) return;
       const word = selection.isEmpty() ? model.getWordAtPosition(selection.getPosition()) : null;
       const source = word ? selection.plusRange({ ...selection.toJSON(), ...word }) : selection;
-      if (this.#spans.some((span) => source.intersectRanges(toRange(model, span))?.isEmpty() === false))
+      if (this.#spans.some((span) => source.intersectRanges(toEditorRange(model, span))?.isEmpty() === false))
         find.setSearchString('');
     });
   }
@@ -151,7 +151,7 @@ export class SecretMasks {
       const isDocument = this.#getHidden()?.isWholeValue === true && !isOneSecret;
       const span = findSpanAt(isDocument ? findHiddenSpans(text, { isWholeValue: false }) : this.#spans, offset);
       const value = span && findValueInMask(text, span, offset);
-      selected = value && toRange(model, value);
+      selected = value && toEditorRange(model, value);
     });
     // While the button is down, Monaco selects by words again at each movement.
     this.#editor.onMouseUp(() => {
