@@ -24,7 +24,7 @@ const badges = createStableComputed(() => badgeSources.map(({ value }) => value)
 
 const views = computed(() =>
   listConnectionViews(connection, 'tab')
-    .filter(({ sidebar, hasContent }) => sidebar !== 'none' && (hasContent?.(connection.connectionId) ?? true))
+    .filter(({ sidebar, hasContent }) => sidebar === undefined && (hasContent?.(connection.connectionId) ?? true))
     .map(({ name, title, icon, command }) => ({
       tab: name,
       name: t(title),
@@ -33,8 +33,14 @@ const views = computed(() =>
       badge: badges.value.find((each) => name in each)?.[name],
     })),
 );
+/** Detection covers only the usual paths, so the views that can scan any path are always listed. */
+const undetectedRows = computed((): typeof extraRows.value =>
+  listConnectionViews(connection, 'tab')
+    .filter(({ sidebar, name }) => sidebar === 'apps' && !extraRows.value.some(({ tab }) => tab === name))
+    .map(({ name, title }) => ({ tab: name, name: t(title) })),
+);
 const applications = computed(() =>
-  extraRows.value.map(({ tab, name, rowIcon, troubled, figure, note }) => ({
+  [...undetectedRows.value, ...extraRows.value].map(({ tab, name, rowIcon, troubled, figure, note }) => ({
     id: tab,
     label: troubled && figure ? `${name} · ${note ?? figure}` : name,
     icon: rowIcon ?? getView(parseViewTabId(tab).name).icon,

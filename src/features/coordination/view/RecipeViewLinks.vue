@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Opens the Locks and Services views, which have no row in the Apps menu until something is detected. */
+/** Opens the Locks and Services views, which find what the detection of applications has missed. */
 import Button from '#app/shared/view/components/base/Button.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';

@@ -36,7 +36,6 @@ lensReportToolbarSlot.add(
 );
 missingApplicationSlot.add(defineAsyncComponent(() => import('./RecipeViewLinks.vue')));
 
-// The Detected group gets the rows of these two views from `detectedApplicationProviders`.
 registerView('locks', {
   title: 'coordination.view.locks.name',
   commandTitle: 'coordination.view.locks.show',
@@ -44,7 +43,7 @@ registerView('locks', {
   order: 100,
   icon: Lock,
   location: 'tab',
-  sidebar: 'none',
+  sidebar: 'apps',
   component: defineAsyncComponent(() => locksAndServicesToolbarSlot.loadWith(import('./locks/LocksView.vue'))),
 });
 
@@ -55,6 +54,6 @@ registerView('services', {
   order: 105,
   icon: Server,
   location: 'tab',
-  sidebar: 'none',
+  sidebar: 'apps',
   component: defineAsyncComponent(() => locksAndServicesToolbarSlot.loadWith(import('./services/ServicesView.vue'))),
 });

@@ -36,8 +36,8 @@ export interface ViewDefinition {
   readonly icon: Component;
   /** Whether the view appears in the bottom panel or as a tab next to the znodes. */
   readonly location: 'panel' | 'tab';
-  /** Set this if a tab view has no button in the rail. */
-  readonly sidebar?: 'none';
+  /** Set this if a tab view has no button in the rail. With `apps`, the rail's Apps menu always lists it. */
+  readonly sidebar?: 'none' | 'apps';
   readonly component: Component;
   /**
    * Set this if the view opens a separate tab for each item that it shows. `component` receives the item in its
