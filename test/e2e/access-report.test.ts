@@ -8,6 +8,7 @@ import { captureScreenshot, captureScreenshotVariants } from './support/browser.
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   clickTreeRowMenuItem,
+  getZnodeDetailPane,
   navigateToNode,
   selectDropdownOption,
   selectNodeTab,
@@ -54,11 +55,27 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the acces
       /incomplete,[^]*exposed,\/shop\/config\/db-password,[^]*acl,\/shop,.*,1,ip:10.0.0.0\/8,rw/,
     );
 
-    await dialog.getByRole('button', { name: 'Open the ACL of /shop/config/db-password', exact: true }).first().click();
-    await page.getByRole('table', { name: 'ACL of /shop/config/db-password' }).waitFor();
+    await dialog.getByRole('button', { name: 'Open the parent’s ACL for /shop/config/db-password/bank' }).click();
+    await page.getByRole('table', { name: 'ACL of /shop/config/db-password', exact: true }).waitFor();
+    await captureScreenshotVariants(app, page, 'access-report.acl');
+
+    // Returning shows the same report with its filter, and only the user scans again.
+    await suite.other.run("zk.delete('/shop/config/db-password/wallet')");
+    await page.getByRole('button', { name: 'Back to report' }).click();
+    await dialog.getByText('This is the earlier report.').waitFor();
+    await dialog.getByText('Anyone can delete 5 protected znodes').waitFor();
+    await dialog.getByRole('cell', { name: 'rw', exact: true }).waitFor();
+    await captureScreenshotVariants(app, page, 'access-report.earlier');
+    await dialog.getByRole('button', { name: /again$/ }).click();
+    await dialog.getByText('Anyone can delete 4 protected znodes').waitFor();
+    expect(await dialog.getByText('This is the earlier report.').count()).toBe(0);
+
+    await dialog.getByRole('button', { name: 'Open the ACL of /shop/vault', exact: true }).first().click();
+    await getZnodeDetailPane(page, '/shop/vault').getByRole('button', { name: 'Back to report' }).waitFor();
 
     await navigateToNode(page, '/plain');
     await selectNodeTab(page, 'ACL');
+    expect(await page.getByRole('button', { name: 'Back to report' }).count()).toBe(0);
     await page.getByRole('button', { name: 'Who has access…' }).click();
     await dialog.getByText('No ACL protects /plain (2 znodes)').waitFor();
     await captureScreenshot(page, 'access-report.open');
@@ -79,6 +96,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the acces
     const { connectionId } = await api.call('connections.openFile', { file: suite.server.dataDir });
     const offline = await api.call('acl.report', { connectionId, path: '/shop', jobId: '' });
     api.close();
-    expect(offline).toMatchObject({ scanned: 9, findings: { deletable: { count: 5 } }, incomplete: [] });
+    expect(offline).toMatchObject({ scanned: 8, findings: { deletable: { count: 4 } }, incomplete: [] });
   });
 });

@@ -25,6 +25,7 @@ import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator
 import { useUndoToastAction } from '../../jobs/view/use-undo-toast-action.ts';
 import AddCredentialsButton from './AddCredentialsButton.vue';
 import AclForm from './AclForm.vue';
+import AclReportOrigin from './AclReportOrigin.vue';
 import AclSessionPermissions from './AclSessionPermissions.vue';
 import AclSubtreeEditor from './AclSubtreeEditor.vue';
 import AclTable from './AclTable.vue';
@@ -242,6 +243,7 @@ useNodeSaveAction({
 
 <template>
   <div class="acl-tab">
+    <AclReportOrigin :connection-id="connectionId" :path="path" />
     <template v-if="doc && base">
       <NodeTabToolbar>
         <Button v-if="dirty" size="small" @click="acls.revert(connectionId, path)">{{ t('node.acl.revert') }}</Button>

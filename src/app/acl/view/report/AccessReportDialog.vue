@@ -8,16 +8,18 @@ import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';
+import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
 import IncompleteNote from '#app/shared/view/components/patterns/IncompleteNote.vue';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
+import { useDialogsStore, type EarlierAccessReport } from '#app/shared/view/stores/dialogs.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import type { AccessReport } from '../../contract/access-report.ts';
 import { countFindings, filterReportByUser, listReportUsers, usesNoAcls } from '../../core/access-rights.ts';
 import { useAclStore } from '../stores/acl.ts';
 import { useAccessReport } from '../stores/access-report.ts';
+import { useReportOriginStore } from '../stores/report-origin.ts';
 import AccessFindings from './AccessFindings.vue';
 import AccessGroupTable from './AccessGroupTable.vue';
 import { formatReportAsCsv, formatReportAsJson } from './report-files.ts';
@@ -26,13 +28,18 @@ import './messages.ts';
 /** No user has this name, because each has a scheme. */
 const ALL_USERS = 'all';
 
-const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
+const {
+  connectionId,
+  path,
+  earlier = undefined,
+} = defineProps<{ connectionId: string; path: string; earlier?: EarlierAccessReport }>();
 const { t, count } = useText();
 const dialogs = useDialogsStore();
 const workbench = useWorkbenchStore();
 const acls = useAclStore();
+const origins = useReportOriginStore();
 const { report, failure, busy, scanned, scan } = useAccessReport(connectionId, path);
-const user = ref<string>(ALL_USERS);
+const user = ref<string>(earlier?.user ?? ALL_USERS);
 
 const userOptions = computed(() => [
   { value: ALL_USERS, label: t('accessReport.allUsers') },
@@ -55,6 +62,8 @@ const listExportItems = () => [
 
 function openAcl(target: string): void {
   const id = connectionId;
+  if (report.value !== null)
+    origins.remember({ connectionId, path: target, earlier: { report: report.value, user: user.value } });
   dialogs.close();
   workbench.openNode(id, target, true);
   acls.showTab(id, target);
@@ -65,7 +74,8 @@ function rescan(): void {
   void scan();
 }
 
-rescan();
+if (earlier === undefined) rescan();
+else report.value = earlier.report;
 </script>
 
 <template>
@@ -78,6 +88,7 @@ rescan();
     <LoadingIndicator v-if="busy" :text="count('aclEditor.scanning', scanned)" />
     <ErrorNote v-else-if="failure" :failure="failure" :title="t('accessReport.failed', { path })" />
     <div v-else-if="report && shown" class="report">
+      <NoticeBar v-if="report === earlier?.report" :text="t('accessReport.earlier')" />
       <IncompleteNote :reasons="otherGaps" />
       <p v-if="usesNoAcls(report)" class="break-anywhere">
         {{ count('accessReport.noAcls', report.scanned, { path }) }}

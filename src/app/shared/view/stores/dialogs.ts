@@ -3,6 +3,7 @@
 import type { NodeFilter } from '#core/filter/filter.ts';
 import { defineStore } from 'pinia';
 import { computed, shallowRef, type Component } from 'vue';
+import type { AccessReport } from '#app/acl/contract/access-report.ts';
 import type { ProfileDraft, SessionCloseImpact } from '#app/connections/contract/connections.ts';
 import type { ExpectedNodeVersion } from '#app/znodes/contract/deletion.ts';
 import type { HistoryOperation } from '#app/history/contract/history.ts';
@@ -33,6 +34,12 @@ export interface ZnodesSelectedFromSearch {
 export interface LockBrokenByDeletion {
   readonly lock: string;
   readonly who: string;
+}
+
+/** An access report that the user has left for an ACL, and the user by which it was filtered. */
+export interface EarlierAccessReport {
+  readonly report: AccessReport;
+  readonly user: string;
 }
 
 /** The values that the `transfer` dialog starts with, instead of its defaults. */
@@ -66,7 +73,8 @@ export interface Dialogs {
   shortcuts: object;
   about: object;
   palette: object;
-  accessReport: { readonly connectionId: string; readonly path: string };
+  /** With `earlier`, it shows that report again instead of scanning. */
+  accessReport: { readonly connectionId: string; readonly path: string; readonly earlier?: EarlierAccessReport };
   saveAll: { readonly connectionId: string };
   closeTab: { readonly connectionId: string; readonly path: string };
   /** Confirms closing a session. With `renew`, the connection is then reopened with its new settings. */

@@ -1,6 +1,8 @@
 /** Messages for previewing and applying an ACL change to one znode, a selection or a subtree. */
 
 export const aclEditorMessages = {
+  fromReport: 'Opened from the access report of {path}.',
+  backToReport: 'Back to report',
   rescan: 'Scan again',
   descendants: 'Apply to descendants',
   mode: 'Mode',

@@ -4,6 +4,8 @@ import type * as en from '../en/acl-editor.ts';
 import type { TranslationOf } from '#app/shared/view/i18n/message-types.ts';
 
 export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
+  fromReport: '从 {path} 的访问权限报告打开。',
+  backToReport: '返回报告',
   rescan: '重新扫描',
   descendants: '应用到所有后代节点',
   mode: '模式',
