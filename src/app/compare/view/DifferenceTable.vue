@@ -85,7 +85,8 @@ function formatValue(row: CompareRow, side: ComparisonSide): string {
 
 /** Values are read only for the rows on the screen. An empty cell would claim that the value is empty. */
 function formatCopiedValue(row: CompareRow, side: ComparisonSide): string {
-  return hasValues(row) && getSummary(row, side) === undefined ? t('common.unknown') : formatValue(row, side);
+  if (hasValues(row) && getSummary(row, side) === undefined) return t('common.unknown');
+  return formatValue(row, side) + (getTrailing(row, side) ?? '');
 }
 
 /** Splits a value into the start that both sides have, which a narrow cell cuts first, and the rest. */
@@ -146,9 +147,10 @@ function getPartName(row: CompareRow): string | undefined {
           class="piece truncate"
           :class="getSummary(row, side)?.kind === 'text' ? 'mono' : 'muted'"
           :title="formatValue(row, side)"
+          :data-copied-text="at === 0 ? formatValue(row, side) : ''"
           >{{ piece }}</span
         >
-        <TrailingWhitespace class="mono" :symbols="getTrailing(row, side)" />
+        <TrailingWhitespace class="mono" :whitespace="getTrailing(row, side)" />
       </span>
     </template>
   </DifferenceList>

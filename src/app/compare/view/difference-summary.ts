@@ -8,7 +8,7 @@ import type { SettingTexts } from '#core/model/value-details.ts';
 import { formatSequenceSuffix } from '#core/model/znode-path.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
 import { maskHiddenSecrets, type HiddenSecrets } from '../../values/view/hidden-secrets.ts';
-import { removeLineBreak, showTrailingWhitespace, toSummaryLine } from '../../values/view/trailing-whitespace.ts';
+import { removeLineBreak, findTrailingWhitespace, toSummaryLine } from '../../values/view/trailing-whitespace.ts';
 import { buildValueDiffSides } from '../../values/view/layered-value.ts';
 import { decodeUtf8Text } from '../../values/view/utf8-text.ts';
 import type { TransferZnodeDetails, TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
@@ -90,7 +90,7 @@ export function summarizeDifference(
     return {
       kind: 'text',
       text: `${start > 0 ? '…' : ''}${shown}${isCut ? ' …' : ''}`,
-      trailing: showTrailingWhitespace(summaryLine),
+      trailing: findTrailingWhitespace(summaryLine),
     };
   }
   return { a: summarize(pair.a, a, b?.[lineAt]), b: summarize(pair.b, b, a?.[lineAt]) };
@@ -103,6 +103,6 @@ export function summarizeSetting(setting: SettingTexts, side: 'a' | 'b'): ZnodeS
   if (text === '') return { kind: 'empty' };
 
   const line = text.trimEnd().replace(/\s*\n\s*/g, ' ');
-  const trailing = text.includes('\n') ? undefined : showTrailingWhitespace(text);
+  const trailing = text.includes('\n') ? undefined : findTrailingWhitespace(text);
   return { kind: 'text', text: escapeValueForDisplay(line), trailing };
 }

@@ -1,14 +1,15 @@
 <script setup lang="ts">
-/** Shows the symbols of `showTrailingWhitespace`. In a flex row, they stay visible when the text before them is cut off. */
+/** Shows whitespace as symbols. In a flex row, they stay visible when the text before them is cut off. */
 import { useText } from '../../shared/view/i18n/use-text.ts';
+import { formatWhitespaceSymbols } from './trailing-whitespace.ts';
 
-defineProps<{ symbols: string | undefined }>();
+defineProps<{ whitespace: string | undefined }>();
 const { t } = useText();
 </script>
 
 <template>
-  <span v-if="symbols" class="trailing" role="img" :aria-label="t('value.trailing')" :title="t('value.trailing')">{{
-    symbols
+  <span v-if="whitespace" class="trailing" :data-whitespace="whitespace" role="img" :aria-label="t('value.trailing')" :title="t('value.trailing')">{{
+    formatWhitespaceSymbols(whitespace)
   }}</span>
 </template>
 

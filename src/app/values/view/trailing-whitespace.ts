@@ -5,14 +5,15 @@ import { escapeForDisplay } from '#core/model/display-escape.ts';
 const MAX_TRAILING_SYMBOLS = 6;
 const WHITESPACE_SYMBOLS: Readonly<Record<string, string>> = { ' ': '·', '\t': '→', '\r': '\\r', '\n': '↵' };
 
-/** Returns symbols for the whitespace at the end of a text, if it has any. */
-export function showTrailingWhitespace(text: string): string | undefined {
-  const start = text.trimEnd().length;
-  if (start === text.length) return undefined;
-  const symbols = text
-    .slice(start, start + MAX_TRAILING_SYMBOLS)
+/** Returns the whitespace at the end of a text, if it has any. */
+export const findTrailingWhitespace = (text: string): string | undefined =>
+  text.slice(text.trimEnd().length) || undefined;
+
+export function formatWhitespaceSymbols(whitespace: string): string {
+  const symbols = whitespace
+    .slice(0, MAX_TRAILING_SYMBOLS)
     .replace(/\s/g, (space) => WHITESPACE_SYMBOLS[space] ?? escapeForDisplay(space));
-  return text.length - start > MAX_TRAILING_SYMBOLS ? `${symbols}…` : symbols;
+  return whitespace.length > MAX_TRAILING_SYMBOLS ? `${symbols}…` : symbols;
 }
 
 export const removeLineBreak = (line: string): string => line.replace(/\r?\n$/, '');

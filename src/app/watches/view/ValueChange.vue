@@ -24,11 +24,11 @@ const { t, count } = useText();
     }}</span>
     <template v-if="!hidesBefore">
       <span class="truncate" :class="change.before.isValue ? 'old mono' : 'note'">{{ change.before.text }}</span>
-      <TrailingWhitespace class="mono" :symbols="change.before.trailing" />
+      <TrailingWhitespace class="mono" :whitespace="change.before.trailing" />
       <ArrowRight :size="12" role="img" :aria-label="t('watches.events.changedTo')" />
     </template>
     <span class="truncate" :class="change.after.isValue ? 'new mono' : 'note'">{{ change.after.text }}</span>
-    <TrailingWhitespace class="mono" :symbols="change.after.trailing" />
+    <TrailingWhitespace class="mono" :whitespace="change.after.trailing" />
     <span v-if="change.otherKeys > 0" class="more">{{ count('watches.events.otherKeys', change.otherKeys) }}</span>
     <span v-else-if="change.otherLines === 'many'" class="more">{{ t('watches.events.manyOtherLines') }}</span>
     <span v-else-if="change.otherLines" class="more">{{ count('watches.events.otherLines', change.otherLines) }}</span>

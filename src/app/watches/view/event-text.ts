@@ -6,7 +6,7 @@ import { summarizeText, summarizeTextChange, type ChangeSummary } from './change
 import { decodeWatchedValue, findDamagedFormat, type MaskingMode } from './value-text.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { showTrailingWhitespace } from '../../values/view/trailing-whitespace.ts';
+import { findTrailingWhitespace } from '../../values/view/trailing-whitespace.ts';
 import type { EventFeedEntry } from './stores/feed.ts';
 
 /** One side of a change: either text from the value, or a note that says why there is none. */
@@ -58,7 +58,7 @@ export function describeChange(entry: ChangedValues, mode: MaskingMode): ChangeD
   const toSide = (text: string | null): ChangeSide =>
     text === null || text === ''
       ? { text: t(text === null ? 'watches.value.notSet' : 'watches.value.empty'), isValue: false }
-      : { text: escapeControlCharacters(text.trimEnd()), isValue: true, trailing: showTrailingWhitespace(text) };
+      : { text: escapeControlCharacters(text.trimEnd()), isValue: true, trailing: findTrailingWhitespace(text) };
   const [oldText = null, newText = null] = [entry.before, entry.after].map((data) => data && decodeWatchedValue(data));
   if (oldText && newText) {
     const { key, before, after, ...others } = summarizeTextChange(oldText, newText, mode);

@@ -14,7 +14,7 @@ const { t } = useText();
     <slot />
     <template v-if="summary.kind === 'text'">
       <span class="truncate">{{ escapeValueForDisplay(summary.text) }}</span>
-      <TrailingWhitespace :symbols="summary.trailing" />
+      <TrailingWhitespace :whitespace="summary.trailing" />
     </template>
     <span v-else class="truncate faint">{{ t(`configuration.line.${summary.kind}`) }}</span>
   </span>

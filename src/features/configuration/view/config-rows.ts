@@ -5,7 +5,7 @@ import { getParentPath, joinPath } from '#core/model/znode-path.ts';
 import { decodeEscapesIfProperties } from '#core/values/properties-escapes.ts';
 import { isPlaceholderData } from '#core/values/redaction/placeholder.ts';
 import { maskHiddenSecrets } from '#app/values/view/hidden-secrets.ts';
-import { showTrailingWhitespace } from '#app/values/view/trailing-whitespace.ts';
+import { findTrailingWhitespace } from '#app/values/view/trailing-whitespace.ts';
 import { formatLayerChain, decodeValueAsText } from '#core/values/value-text.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '#app/shared/view/names/name-order.ts';
 import type { ConfigEntriesReport, ConfigEntry } from './store.ts';
@@ -142,7 +142,7 @@ export function summarizeConfigValue(
     0,
     MAX_SUMMARY_LENGTH,
   );
-  return { kind: 'text', text: formatLayerChain([...labels, line]), trailing: showTrailingWhitespace(text) };
+  return { kind: 'text', text: formatLayerChain([...labels, line]), trailing: findTrailingWhitespace(text) };
 }
 
 export function summarizeConfigEntry(

@@ -98,10 +98,10 @@ describe('the summary of a difference', () => {
   });
 
   test.each([
-    ['on', 'on ', { text: 'on', trailing: '·' }],
-    ['on', 'on\n', { text: 'on', trailing: '↵' }],
-    ['x=1\ny=2\nz=3', 'x=1\ny=2\t\nz=3', { text: 'y=2 …', trailing: '→' }],
-    ['x=1\ny=2', 'x=1\ny=2\n', { text: 'y=2 …', trailing: '↵' }],
+    ['on', 'on ', { text: 'on', trailing: ' ' }],
+    ['on', 'on\n', { text: 'on', trailing: '\n' }],
+    ['x=1\ny=2\nz=3', 'x=1\ny=2\t\nz=3', { text: 'y=2 …', trailing: '\t' }],
+    ['x=1\ny=2', 'x=1\ny=2\n', { text: 'y=2 …', trailing: '\n' }],
     ['x=1', 'x=1\ny=2\n', { text: 'y=2 …', trailing: undefined }],
   ])('marks the trailing whitespace in which %j and %j differ', (a, b, expected) => {
     expect(summarizeDifference({ a: znode(a), b: znode(b) }, ['data'], { isWholeValue: false }).b).toEqual({

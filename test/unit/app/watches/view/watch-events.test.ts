@@ -72,13 +72,13 @@ describe('the summary of a change', () => {
 
   test.each([
     ['on', 'on \t', [undefined, '·→']],
-    ['on', 'on\n', [undefined, '↵']],
-    ['on\n', 'on\r\n', ['↵', '\\r↵']],
-    ['', ' ', [undefined, '·']],
-    ['a=1\nb=2\n', 'a=1 \nb=2\n', [undefined, '·']],
-    ['one\ntwo', 'one\ntwo\n', [undefined, '↵']],
+    ['on', 'on\n', [undefined, '\n']],
+    ['on\n', 'on\r\n', ['\n', '\r\n']],
+    ['', ' ', [undefined, ' ']],
+    ['a=1\nb=2\n', 'a=1 \nb=2\n', [undefined, ' ']],
+    ['one\ntwo', 'one\ntwo\n', [undefined, '\n']],
     ['one\r\ntwo\r\n', 'uno\r\ntwo\r\n', [undefined, undefined]],
-    ['password=a', 'password=a ', [undefined, '·']],
+    ['password=a', 'password=a ', [undefined, ' ']],
   ])('marks the trailing whitespace of a change from %j to %j', (oldText, newText, expected) => {
     const { before, after } = describeChange(createEntry('/a', oldText, newText), 'detected');
     expect([before.trailing, after.trailing]).toEqual(expected);

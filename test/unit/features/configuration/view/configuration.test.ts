@@ -1,6 +1,7 @@
 /** Tests the Configuration table and its pending edits: masked secrets, differences between subtrees, and conflicts. */
 
 import { expect, test } from 'vitest';
+import { formatWhitespaceSymbols } from '#app/values/view/trailing-whitespace.ts';
 import type { ConfigEntry } from '#features/configuration/contract.ts';
 import { isSecretName, maskSecretsInText } from '#core/values/secrets.ts';
 import { summarizeConfigValue, filterConfigRows, buildConfigRows } from '#features/configuration/view/config-rows.ts';
@@ -61,7 +62,9 @@ test.each([
   [`${'a'.repeat(20_000)} `, '·'],
   [' '.repeat(100), '······…'],
 ])('trailing whitespace is shown as symbols (%#)', (text, trailing) => {
-  expect(summarizeConfigValue(bytes(text), false)).toMatchObject({ kind: 'text', trailing });
+  const summary = summarizeConfigValue(bytes(text), false);
+  const whitespace = summary.kind === 'text' ? summary.trailing : expect.unreachable();
+  expect(whitespace && formatWhitespaceSymbols(whitespace)).toBe(trailing);
 });
 
 test('a null value differs from an empty one', () => {

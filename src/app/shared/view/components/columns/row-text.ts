@@ -9,7 +9,8 @@ const isCopied = ({ kind, isHiddenByUser }: PlacedColumn): boolean =>
 
 function readText(node: Node): string {
   if (node instanceof Text) return node.data;
-  if (!(node instanceof Element) || node.matches('.sr-only, .decoration')) return '';
+  if (!(node instanceof Element) || node.matches('.sr-only, .decoration, [data-whitespace]')) return '';
+  if (node.hasAttribute('data-copied-text')) return node.getAttribute('data-copied-text') ?? '';
   if (node instanceof HTMLInputElement) return node.value;
   if (node.matches('svg')) return node.matches('.lucide-arrow-right') ? '→' : '';
   // The label of a path may be abbreviated.
@@ -21,10 +22,16 @@ function readText(node: Node): string {
   return parts.join(hasLines || /flex|grid/.test(getComputedStyle(node).display) ? ' ' : '');
 }
 
+/** The whitespace of the markup is dropped. That at the end of a value is drawn as symbols, and copied as it is stored. */
+function readCell(cell: Element): string {
+  const trailing = cell.querySelector('[data-whitespace]:last-child')?.getAttribute('data-whitespace') ?? '';
+  return readText(cell).trim() + trailing;
+}
+
 /** Several rows get a line of headings. */
 function formatLines(columns: readonly Column<never>[], rows: readonly (readonly string[])[]): string {
   const lines = rows.length > 1 ? [columns.map(({ label }) => label), ...rows] : rows;
-  return lines.map((cells) => cells.map((cell) => cell.replace(/[\t\r\n]+/g, ' ').trim()).join('\t')).join('\n');
+  return lines.map((cells) => cells.map((cell) => cell.replace(/[\t\r\n]+/g, ' ')).join('\t')).join('\n');
 }
 
 export function formatRenderedRows(placed: readonly PlacedColumn[], rows: readonly Element[]): string {
@@ -32,7 +39,7 @@ export function formatRenderedRows(placed: readonly PlacedColumn[], rows: readon
     placed.flatMap((each, at) => {
       const cell = children[at];
       if (!isCopied(each)) return [];
-      return cell === undefined ? '' : readText(cell);
+      return cell === undefined ? '' : readCell(cell);
     });
   const columns = placed.filter(isCopied).map(({ column }) => column);
   return formatLines(columns, rows.map(readCells));
