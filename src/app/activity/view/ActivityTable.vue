@@ -40,7 +40,7 @@ const previewUndo = useUndoPreview();
 
 const columns = computed<TableColumn<ActivityTableRow>[]>(() => [
   { key: 'time', kind: 'whole', label: t('activity.columns.time') },
-  { key: 'action', label: t('activity.columns.action') },
+  { key: 'action', kind: 'name', label: t('activity.columns.action') },
   ...(showsConnections ? [{ key: 'connection', spare: true, label: t('activity.columns.connection') }] : []),
   { key: 'target', kind: 'name', label: t('activity.columns.target'), mono: true },
   { key: 'result', spare: true, importance: 1, label: t('activity.columns.result'), class: 'result' },

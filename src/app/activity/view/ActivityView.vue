@@ -34,7 +34,7 @@ import FilterField from '../../shared/view/components/patterns/FilterField.vue';
 import ViewPage from '../../shared/view/components/patterns/ViewPage.vue';
 import ActivityDetailPane from './ActivityDetailPane.vue';
 import ActivityStatusIcon from '../../jobs/view/ActivityStatusIcon.vue';
-import ActivityTable from './ActivityTable.vue';
+import ActivityTable, { type ActivityTableRow } from './ActivityTable.vue';
 import { useActivityEntryText } from './activity-actions.ts';
 import { useOtherProcesses } from './use-other-processes.ts';
 
@@ -70,6 +70,12 @@ const describe = useActivityEntryText(() => profileId.value);
 const entries = computed(() =>
   list.entries.filter((entry) => showsAll.value || involvesProfile(entry, profileId.value ?? '', ensembleTarget.value)),
 );
+
+function toFilterText({ entry, action, target }: ActivityTableRow): string {
+  const origin = t(`activity.origins.${getEntryOrigin(entry)}`);
+  return `${action} ${target} ${formatPathsInText(target)} ${origin}`;
+}
+
 const rows = computed(() => {
   const sinceMs = Date.now() - PERIOD_DAYS[period.value] * MS_PER_DAY;
   const text = filter.value.trim();
@@ -77,10 +83,10 @@ const rows = computed(() => {
   return entries.value
     .filter((entry) => isInCategory(entry, category.value) && (entry.atMs >= sinceMs || isEntryRunning(entry)))
     .map((entry) => ({ entry, ...describe(entry) }))
-    .filter(({ entry, action, target }) =>
+    .filter((row) =>
       path === null
-        ? `${action} ${target} ${formatPathsInText(target)}`.toLowerCase().includes(text.toLowerCase())
-        : target.startsWith(text) || affectsSubtree(entry, path),
+        ? toFilterText(row).toLowerCase().includes(text.toLowerCase())
+        : row.target.startsWith(text) || affectsSubtree(row.entry, path),
     );
 });
 const selectedRow = computed(() => rows.value.find(({ entry }) => entry.key === selectedKey.value));

@@ -7,7 +7,7 @@ export const activityMessages = {
   none: 'No jobs or changes yet',
   removed: 'This entry was removed from Activity',
   showAll: 'Show all connections',
-  filter: 'Filter by path or action',
+  filter: 'Filter by path, action or origin',
   category: 'Category',
   categories: { all: 'All', running: 'Running', changes: 'Changes', failed: 'Failed' },
   allConnections: 'All connections',

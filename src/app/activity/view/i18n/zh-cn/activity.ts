@@ -10,7 +10,7 @@ export const activityMessages: TranslationOf<typeof en.activityMessages> = {
   none: '暂无任务或变更',
   removed: '该条目已从操作记录中移除',
   showAll: '显示所有连接',
-  filter: '按路径或操作筛选',
+  filter: '按路径、操作或来源筛选',
   category: '类别',
   categories: { all: '全部', running: '运行中', changes: '变更', failed: '失败' },
   allConnections: '所有连接',
