@@ -4,8 +4,8 @@
  * `DataTable` and `VirtualTable` add the rows. A list that draws its own gives each row the class `table-row`, and one
  * child for each column with the class `cells[key]`. A last cell with the class `spans` takes the remaining columns.
  */
-import { Columns3 } from '@lucide/vue';
-import { computed, defineAsyncComponent, nextTick, ref, useTemplateRef } from 'vue';
+import { ChevronRight, Columns3 } from '@lucide/vue';
+import { computed, defineAsyncComponent, nextTick, onActivated, ref, useTemplateRef, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import SortButton from '../patterns/SortButton.vue';
 import { getColumnSortDirection, getNextSortOrder, type TableSortOrder } from '../patterns/table-rows.ts';
@@ -17,6 +17,9 @@ import { useTableMenu } from './use-table-menu.ts';
 import './table.css';
 
 const TableMenu = defineAsyncComponent(() => import('./TableMenu.vue'));
+
+const CELL_PADDING_PX = 6;
+const MIN_SCROLL_STEP_PX = 40;
 
 const {
   tableId,
@@ -67,6 +70,7 @@ const { menu, ...tableMenu } = useTableMenu({
   readTexts: (rows) => readTexts?.(rows),
 });
 const isResizing = ref<boolean>(false);
+const scrollLeftPx = ref<number>(0);
 
 function listSharedClasses({ column, kind, isShown, isPinned }: PlacedColumn): string {
   const isCheck = column.key === CHECK_COLUMN_KEY;
@@ -83,11 +87,15 @@ const cells = computed<CellClasses>((previous) => {
   return previous !== undefined && JSON.stringify(previous) === JSON.stringify(next) ? previous : next;
 });
 
+const scrollWidthPx = computed(() => (fit.value?.scrolls ? placed.value.reduce((sum, { widthPx }) => sum + widthPx, 0) : 0));
+/** Some systems hide scroll bars, and a table that ends between two columns then looks complete. */
+const hasMoreColumns = computed(() => scrollWidthPx.value - scrollLeftPx.value - measurements.roomPx.value > CELL_PADDING_PX);
+
 const style = computed(() => {
   const shown = placed.value.filter(({ isShown }) => isShown);
   return {
     '--table-columns': shown.map(({ widthPx }) => (fit.value ? `${widthPx}px` : 'minmax(0, 1fr)')).join(' '),
-    '--table-width': `${fit.value?.scrolls ? shown.reduce((sum, { widthPx }) => sum + widthPx, 0) : 0}px`,
+    '--table-width': `${scrollWidthPx.value}px`,
     '--table-room': fit.value?.scrolls ? `${measurements.roomPx.value}px` : 'none',
     '--table-check-width': `${placed.value.find(({ column }) => column.key === CHECK_COLUMN_KEY)?.widthPx ?? 0}px`,
   };
@@ -96,10 +104,22 @@ const style = computed(() => {
 const getDirection = ({ key, numeric = false, largestFirst = numeric }: Column<never>) =>
   getColumnSortDirection(order, key, largestFirst);
 
-/** The headings of a virtual list are outside the element that scrolls. */
-function onScroll({ target }: Event): void {
-  const list = target as Element;
-  if (fit.value?.scrolls && top.value !== null && list.matches('.row-list')) top.value.scrollLeft = list.scrollLeft;
+const findScroller = () => frame.value?.querySelector(virtual ? '.row-list' : '.table-body');
+
+function followScrollPosition(): void {
+  if (!fit.value?.scrolls) return;
+  scrollLeftPx.value = findScroller()?.scrollLeft ?? 0;
+  // The headings of a virtual list are outside the element that scrolls.
+  if (virtual && top.value !== null) top.value.scrollLeft = scrollLeftPx.value;
+}
+// The browser also resets the position without an event, when the table is hidden or stops scrolling.
+onActivated(followScrollPosition);
+watch(scrollWidthPx, followScrollPosition, { flush: 'post' });
+
+/** A pinned column covers a part of the room, so a whole page would skip columns. */
+function scrollToMoreColumns(): void {
+  const pinnedPx = placed.value.reduce((sum, { isPinned, widthPx }) => sum + (isPinned ? widthPx : 0), 0);
+  findScroller()?.scrollBy({ left: Math.max(measurements.roomPx.value - pinnedPx, MIN_SCROLL_STEP_PX) });
 }
 
 function openMenuAtButton(): void {
@@ -131,7 +151,7 @@ function stopResizing(event: KeyboardEvent): void {
     :class="{ virtual, boxed, scrolls: fit?.scrolls, undecorated: fit?.showsDecoration === false }"
     :style="style"
     :data-table="tableId"
-    @scroll.capture.passive="onScroll"
+    @scroll.capture.passive="followScrollPosition"
     @contextmenu="tableMenu.onContextMenu"
     @keydown="tableMenu.onKey"
   >
@@ -176,6 +196,17 @@ function stopResizing(event: KeyboardEvent): void {
         </div>
       </div>
       <slot :cells="cells" />
+    </div>
+    <div v-if="hasMoreColumns" class="table-more">
+      <button
+        type="button"
+        tabindex="-1"
+        :aria-label="t('common.table.more')"
+        :title="t('common.table.more')"
+        @click="scrollToMoreColumns"
+      >
+        <ChevronRight :size="14" aria-hidden="true" />
+      </button>
     </div>
     <button
       ref="menuButton"

@@ -41,6 +41,7 @@ export const commonMessages = {
   table: {
     menu: 'Table columns',
     columns: 'Columns',
+    more: 'Scroll to more columns',
     resize: 'Resize with arrow keys',
     reset: 'Reset columns',
     width: 'Width of column {name}',

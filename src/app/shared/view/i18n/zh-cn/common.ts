@@ -43,6 +43,7 @@ export const commonMessages: TranslationOf<typeof en> = {
   table: {
     menu: '表格列',
     columns: '列',
+    more: '向右滚动查看更多列',
     resize: '用方向键调整列宽',
     reset: '重置列',
     width: '“{name}”列的宽度',
