@@ -23,9 +23,8 @@ export const nodeTabRequest = shallowRef<NodeTabRequest | null>(null);
 /** A request to save the edits of an open znode and to close its tab. It is handled like `nodeTabRequest`. */
 export const saveAndCloseRequest = shallowRef<Pick<NodeTabRequest, 'connectionId' | 'path'> | null>(null);
 
-/** The sub-tab and the mode of the Children tab that the user chose last, by connection. */
+/** The sub-tab that the user chose last, by connection. */
 export const chosenTabs = new Map<string, NodeViewTab>();
-export const chosenModes = new Map<string, string>();
 
 /** Keeps the sub-tab that the user chose last, unless it is Data or Children and would be empty. */
 export function chooseInitialTab(

@@ -8,8 +8,9 @@ import { useAclStore } from '../../acl/view/stores/acl.ts';
 import { getSourceCapabilities, useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { getServerValue, type NodeEditorState } from '../../znodes/view/stores/node.ts';
 import { childrenModeExtensions, znodeViewTabExtensions } from '../../znodes/view/extensions.ts';
-import { chooseInitialTab, chosenModes, chosenTabs, nodeTabRequest, type NodeViewTab } from './node-tabs.ts';
+import { chooseInitialTab, chosenTabs, nodeTabRequest, type NodeViewTab } from './node-tabs.ts';
 import { useTreeStore } from '../../tree/view/stores/tree.ts';
+import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { listUnsavedDescendants } from './stores/unsaved.ts';
 
 function useAvailableTabs(connectionId: string, path: string, doc: Readonly<Ref<NodeEditorState>>) {
@@ -45,6 +46,14 @@ function useAvailableTabs(connectionId: string, path: string, doc: Readonly<Ref<
   return { tabs, addedTabs };
 }
 
+/** Records the mode in which a tab shows its children, so that a reload restores it. */
+function saveChildrenMode(connectionId: string, path: string, mode: string): void {
+  const workspace = useWorkbenchStore().getWorkspace(connectionId);
+  if (workspace === undefined) return;
+  const { [path]: _previous, ...others } = workspace.childrenModeByPath;
+  workspace.childrenModeByPath = mode === 'list' ? others : { ...others, [path]: mode };
+}
+
 export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Ref<NodeEditorState>>) {
   const acls = useAclStore();
   const { tabs, addedTabs } = useAvailableTabs(connectionId, path, doc);
@@ -54,7 +63,9 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
     ...(acls.isAclDirty(connectionId, path) ? (['acl'] as const) : []),
   ]);
 
-  const chosenTab = chosenTabs.get(connectionId) ?? 'data';
+  const workspace = useWorkbenchStore().getWorkspace(connectionId);
+  const savedMode = workspace?.childrenModeByPath[path];
+  const chosenTab = savedMode === undefined ? (chosenTabs.get(connectionId) ?? 'data') : 'children';
   // Until the znode has been read, its row in the tree predicts the sub-tab.
   const expectedTab = chooseInitialTab(chosenTab, useTreeStore().of(connectionId).getStat(path));
   const selectedTab = ref<NodeViewTab | null>(editedTabs.value[0] ?? null);
@@ -62,7 +73,7 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
     () => tabs.value.find(({ value }) => value === (selectedTab.value ?? expectedTab))?.value ?? 'data',
   );
   const findEditedMode = () => childrenModeExtensions.items.find(({ hasEdits }) => hasEdits(connectionId, path))?.id;
-  const selectedMode = ref<string>(findEditedMode() ?? chosenModes.get(connectionId) ?? 'list');
+  const selectedMode = ref<string>(findEditedMode() ?? savedMode ?? workspace?.childrenMode ?? 'list');
   const requestedMatch = shallowRef<ValueMatch | null>(null);
 
   function selectTab(tab: NodeViewTab): void {
@@ -72,7 +83,7 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
 
   function selectChildrenMode(mode: string): void {
     selectedMode.value = mode;
-    chosenModes.set(connectionId, mode);
+    if (workspace !== undefined) workspace.childrenMode = mode;
   }
 
   function showEdits(tab: NodeViewTab): void {
@@ -93,6 +104,11 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
       requestedMatch.value = request.match ?? null;
       nodeTabRequest.value = null;
     },
+    { immediate: true },
+  );
+  watch(
+    () => (activeTab.value === 'children' ? selectedMode.value : 'list'),
+    (mode) => saveChildrenMode(connectionId, path, mode),
     { immediate: true },
   );
   // Only the first read selects a sub-tab, so that another client's write never switches it.

@@ -38,6 +38,10 @@ export interface WorkbenchLayout {
   readonly lastFolder: string | null;
   /** The znode that was last opened in the Configuration view. */
   readonly configuration: string | null;
+  /** The mode of the Children tab that the user chose last. */
+  readonly childrenMode: string;
+  /** The open znodes that show their children in another mode than the list, with that mode. */
+  readonly childrenModeByPath: Readonly<Record<string, string>>;
   /** Whether the user dismissed the notice about the servers' whitelist of four-letter commands. */
   readonly knowsWhitelist: boolean;
 }
@@ -61,6 +65,8 @@ export const DEFAULT_WORKBENCH_LAYOUT: WorkbenchLayout = {
   searches: [],
   lastFolder: null,
   configuration: null,
+  childrenMode: 'list',
+  childrenModeByPath: {},
   knowsWhitelist: false,
 };
 
@@ -171,9 +177,15 @@ function parseLayout(stored: Record<string, unknown>): WorkbenchLayout {
     searches: strings(stored['searches'], []),
     lastFolder: paths([stored['lastFolder']], 1, [])[0] ?? null,
     configuration: paths([stored['configuration']], 1, [])[0] ?? null,
+    childrenMode: strings([stored['childrenMode']], [])[0] ?? DEFAULT_WORKBENCH_LAYOUT.childrenMode,
+    childrenModeByPath: selectTabModes(stored['childrenModeByPath'] ?? {}, [...tabs, ...rightTabs]),
     knowsWhitelist: stored['knowsWhitelist'] === true,
   };
 }
+
+/** Returns the valid entries of `childrenModeByPath` that belong to the given tabs. */
+export const selectTabModes = (modes: object, tabs: readonly string[]): Record<string, string> =>
+  Object.fromEntries(Object.entries(modes).filter(([path, mode]) => tabs.includes(path) && typeof mode === 'string'));
 
 /** Returns the saved tree width. A legacy percentage is converted using the current window width. */
 function parseTreeWidth({ treePx, treeShare }: Record<string, unknown>): number | null {

@@ -24,7 +24,7 @@ import { useActivityPageStore } from './activity-page.ts';
 import { onConnectionClosed } from '#app/connections/view/stores/connection-state.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { startLayoutAutosave } from './layout-autosave.ts';
-import { loadWorkbenchLayout, type WorkbenchLayout } from './layout.ts';
+import { loadWorkbenchLayout, selectTabModes, type WorkbenchLayout } from './layout.ts';
 import { useStandaloneViewStore } from './standalone-view.ts';
 import { createGroupActions, createTabActions } from './workbench-tabs.ts';
 
@@ -88,6 +88,13 @@ function createWorkspaces(groups: Ref<EditorGroups>) {
     const others = getWorkspace(connectionId)?.recent.filter((other) => other !== path) ?? [];
     update(connectionId, { recent: [path, ...others].slice(0, MAX_RECENT_PATHS) });
   }
+
+  watch(groups, (now) => {
+    for (const workspace of workspaces.values()) {
+      const { tabs, rightTabs } = getSavedTabs(now, workspace.connectionId);
+      workspace.childrenModeByPath = selectTabModes(workspace.childrenModeByPath, [...tabs, ...rightTabs]);
+    }
+  });
 
   // The sidebar and the panel follow the focus. They keep their sizes, or a click into a group would move its target.
   watch(
