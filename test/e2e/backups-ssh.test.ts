@@ -58,7 +58,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo', 'sshd'], 'a
     await click('Verify now');
     await page.getByText('the test restore succeeded').waitFor();
     await captureScreenshotVariants(app, page, 'backups-file');
-    await click('Restore…');
+    await click('Restore ensemble…');
     await page.getByText('Stop every broker before the restore').waitFor();
     await page.getByRole('checkbox', { name: 'Drop all sessions' }).click();
     await fill('New data directory', suite.server.dataDir);

@@ -68,7 +68,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the Backu
     await fill(page, 'Private key file', key);
     await captureScreenshotVariants(app, page, 'backups-following');
 
-    await clickButton(page, 'Restore…');
+    await clickButton(page, 'Restore ensemble…');
     await fill(page, 'New data directory', restored);
     await page.getByLabel('Epoch').waitFor();
     await page.getByText('This is not the latest recovery point').waitFor();
@@ -108,7 +108,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the Backu
     await page.getByRole('radio', { name: 'Another process' }).check();
     await fill(page, 'Archive folder', archive);
     await clickButton(page, 'Save');
-    await clickButton(page, 'Restore…');
+    await clickButton(page, 'Restore ensemble…');
     await page.getByText('has only the subtree /chroot').waitFor();
     await fill(page, 'New data directory', join(app.home, 'restored'));
     expect(await page.getByRole('button', { name: 'Write data directory' }).isDisabled()).toBe(true);
@@ -141,7 +141,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the Backu
     await captureScreenshotVariants(app, page, 'backups-week');
     await fill(page, 'Selected time', formatHexId(manifest.gaps[0]!.afterZxid + 1n));
     await page.getByText('The archive has no recovery point here.').waitFor();
-    expect(await page.getByRole('button', { name: 'Restore…' }).isDisabled()).toBe(true);
+    expect(await page.getByRole('button', { name: 'Restore ensemble…' }).isDisabled()).toBe(true);
     await clickButton(page, 'Select latest');
     await page.getByText('Provisional: not yet proven').waitFor();
     expect(await page.getByRole('button', { name: 'Select latest' }).count()).toBe(0);

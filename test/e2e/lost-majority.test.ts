@@ -73,7 +73,7 @@ async function restoreInWindow(restored: string): Promise<void> {
   await click('Verify now');
   await page.getByText('the test restore succeeded').waitFor();
   await captureScreenshotVariants(app, page, 'survivor-backup');
-  await click('Restore…');
+  await click('Restore ensemble…');
   await fill('New data directory', restored);
   await click('Write data directory');
   await page.getByText('Stop every server').waitFor();

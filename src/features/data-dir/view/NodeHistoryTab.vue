@@ -263,15 +263,17 @@ h3 {
   min-height: 0;
 }
 
+/* The restore comes first, because the history may be higher than the pane. */
 @container znode (max-width: 720px) {
   .node-history {
-    grid-template: minmax(380px, 1fr) max-content / minmax(0, 1fr);
+    grid-template: max-content minmax(380px, 1fr) / minmax(0, 1fr);
     overflow: auto;
   }
 
   .restore {
+    order: -1;
     width: auto;
-    border-top: 1px solid var(--line);
+    border-bottom: 1px solid var(--line);
     border-left: 0;
   }
 }

@@ -245,7 +245,7 @@ export const backupMessages = {
     keyHint: 'Only for an encrypted archive.',
   },
   restore: {
-    open: 'Restore…',
+    open: 'Restore ensemble…',
     title: 'Restore the whole ensemble',
     text: 'Writes a data directory for stopped servers, and changes no running server. To restore only a subtree, click “Browse at this time”, select the subtree’s root znode, and open “Znode history”.',
     znodes: '{n} {n|znode|znodes}',

@@ -223,7 +223,7 @@ export const backupMessages: TranslationOf<typeof en.backupMessages> = {
     keyHint: '仅加密的归档需要。',
   },
   restore: {
-    open: '恢复…',
+    open: '恢复整个集群…',
     title: '恢复整个集群',
     text: '为已停止的服务器写入数据目录，不会改动运行中的服务器。如果只需恢复子树，请点击“浏览该时间点”，选择子树的根节点，再打开“节点历史”。',
     znodes: '{n} 个节点',
