@@ -85,7 +85,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the Backu
     await selectNodeTab(page, 'Znode history');
     await page.getByText('Data updated').click();
     await captureScreenshotVariants(app, page, 'backups-browse');
-    await clickButton(page, 'Restore this znode only…');
+    await page.setViewportSize({ width: 960, height: 640 });
+    await captureScreenshotVariants(app, page, 'backups-browse-narrow');
+    const restoreZnode = page.getByRole('button', { name: 'Restore this znode only…' });
+    await retryUntilPasses(async () => expect((await restoreZnode.boundingBox())?.y).toBeLessThan(560));
+    await restoreZnode.click();
     await clickButton(page, 'Restore 1 znode');
     await retryUntilPasses(async () => expect(fromUtf8Bytes((await client.getData('/prices')).data)).toBe('11'));
 

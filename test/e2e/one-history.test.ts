@@ -68,6 +68,19 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'one histo
     return { page, app, api, connectionId, profile: profile!, address: profile!.connectString, save, saveProfile };
   }
 
+  test('a long path does not cut the action in Activity', async () => {
+    const { page, app, address } = await open();
+    const path = `/${'a-very-long-name-'.repeat(12)}`;
+    await suite.other.create(path, 'old');
+    await run(app, 'set', address, path, 'new');
+    await page.setViewportSize({ width: 1000, height: 720 });
+    await openActivity(page);
+
+    const action = getActivityRows(page, 'Set data').getByText('Set data', { exact: true });
+    await expect.poll(() => action.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
+    await captureScreenshotVariants(app, page, 'one-history.long-path');
+  });
+
   test('Activity lists the changes of commands as they happen, and undoes them or shows the command', async () => {
     const { page, app, address, save } = await open();
     for (const path of ['/window', '/set', '/sh', '/job']) await suite.other.create(path, 'old');
@@ -87,6 +100,12 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'one histo
     await page.locator('.activity-detail').getByText('/job', { exact: true }).last().waitFor();
     expect(await getActivityRows(page, 'Create /elsewhere').count()).toBe(0);
     await captureScreenshotVariants(app, page, 'one-history');
+
+    const filter = activity.getByLabel('Filter by path, action or origin');
+    await filter.fill('zooscope sh');
+    await getActivityRows(page, 'Set data /set').waitFor({ state: 'detached' });
+    expect(await getActivityRows(page, 'Set data /sh').count()).toBe(1);
+    await filter.fill('');
 
     await getTreeRow(page, '/window').click();
     await page.keyboard.press('ControlOrMeta+z');

@@ -4,7 +4,7 @@ import type { Locator } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
-import { captureScreenshot } from './support/browser.ts';
+import { captureScreenshot, captureScreenshotVariants } from './support/browser.ts';
 import { TABLE_SCREENS } from './support/table-screens.ts';
 import { SETTINGS_PATH, TableWindow } from './support/table-window.ts';
 import { getTreeRow, navigateToNode, retryUntilPasses, waitUntilConnected } from './support/workbench.ts';
@@ -151,6 +151,21 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
     test('backups fits into the narrower group', async () => {
       await focusGroup(1);
       await check('backups', 1280, 720);
+    });
+
+    test('a table shows that it has more columns, until it is scrolled to its end', async () => {
+      const { page } = window;
+      const more = page.locator('.editor-group').nth(1).getByRole('button', { name: 'Scroll to more columns' }).first();
+      await focusGroup(1);
+      await window.run(TABLE_SCREENS.cluster.steps);
+      await more.waitFor();
+      await captureScreenshotVariants({ api: async () => window.api }, page, 'tables-more');
+
+      await retryUntilPasses(async () => {
+        if (await more.isVisible()) await more.click({ timeout: 1_000 });
+        expect(await more.count()).toBe(0);
+      });
+      await captureScreenshot(page, 'tables-more-end');
     });
 
     test('the tree yields to the split until the user has set its width', async () => {
