@@ -87,7 +87,7 @@ test('Go to path finds every name after one search, and starts no scan by itself
 test('Enter in Go to path searches for the fragments of a path, and then offers to search the data', async () => {
   const { harness, connectionId, suggest } = await openSearch();
   const { search } = useSearchStore().of(connectionId);
-  const listHits = (): string[] => search.hits.map(({ path }) => path);
+  const listHits = (): string[] => (search.walk.isActive ? [] : search.hits.map(({ path }) => path));
   harness.ensemble.put('/apps/billing/url', 'jdbc:mysql://db-9/invoices');
 
   await suggest('ord/pool');

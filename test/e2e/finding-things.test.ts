@@ -60,7 +60,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'finding t
     await page.keyboard.press('ControlOrMeta+Shift+F');
     await getSearch(page).getByRole('combobox', { name: 'Filter' }).fill('value key-20:');
     await page.keyboard.press('Enter');
-    await getSearch(page).getByText('key-20:', { exact: true }).last().click();
+    await getSearch(page).getByRole('option', { name: 'key-20:' }).click();
     await expectSelectionInView(page, '/config/orders/application.yml', 'Ln 21, Col 8', 'key-20:');
   });
 

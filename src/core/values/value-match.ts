@@ -3,7 +3,7 @@
  * may indent the value, or show its escapes differently.
  */
 
-import type { TextRange } from '../filter/text-pattern.ts';
+import type { SourceRange } from './fields/model.ts';
 
 export interface ValueMatch {
   readonly text: string;
@@ -28,7 +28,7 @@ function toUnitPattern(unit: string): string {
 }
 
 /** Lists where `sought` occurs in `text`. Whitespace is ignored, unless `sought` has nothing else. */
-function* listOccurrences(text: string, sought: string): Generator<TextRange> {
+function* listOccurrences(text: string, sought: string): Generator<SourceRange> {
   if (sought === '') return;
 
   const visibleUnits = decodeEscapes(sought).match(/\S/g);
@@ -38,15 +38,15 @@ function* listOccurrences(text: string, sought: string): Generator<TextRange> {
 }
 
 /** Returns the `occurrence` of the match at a range of the text. */
-export function countEarlierOccurrences(text: string, { start, end }: TextRange): number {
+export function countEarlierOccurrences(text: string, { start, end }: SourceRange): number {
   let count = 0;
   for (const _ of listOccurrences(text.slice(0, start), text.slice(start, end))) count++;
   return count;
 }
 
 /** Finds a match in a text. A text that has lost some occurrences since the search yields its last one. */
-export function findValueMatch(text: string, match: ValueMatch): TextRange | null {
-  let last: TextRange | null = null;
+export function findValueMatch(text: string, match: ValueMatch): SourceRange | null {
+  let last: SourceRange | null = null;
   let count = 0;
   for (last of listOccurrences(text, match.text)) if (count++ === match.occurrence) break;
   return last;

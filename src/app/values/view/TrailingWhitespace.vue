@@ -8,9 +8,15 @@ const { t } = useText();
 </script>
 
 <template>
-  <span v-if="whitespace" class="trailing" :data-whitespace="whitespace" role="img" :aria-label="t('value.trailing')" :title="t('value.trailing')">{{
-    formatWhitespaceSymbols(whitespace)
-  }}</span>
+  <span
+    v-if="whitespace"
+    class="trailing"
+    :data-whitespace="whitespace"
+    role="img"
+    :aria-label="t('value.trailing')"
+    :title="t('value.trailing')"
+    >{{ formatWhitespaceSymbols(whitespace) }}</span
+  >
 </template>
 
 <style scoped>

@@ -34,13 +34,14 @@ const views = computed(() =>
     })),
 );
 /** Detection covers only the usual paths, so the views that can scan any path are always listed. */
-const undetectedRows = computed((): typeof extraRows.value =>
-  listConnectionViews(connection, 'tab')
-    .filter(({ sidebar, name }) => sidebar === 'apps' && !extraRows.value.some(({ tab }) => tab === name))
-    .map(({ name, title }) => ({ tab: name, name: t(title) })),
-);
+const applicationRows = computed((): typeof extraRows.value => {
+  const fixed = listConnectionViews(connection, 'tab')
+    .filter(({ sidebar }) => sidebar === 'apps')
+    .map(({ name, title }) => extraRows.value.find(({ tab }) => tab === name) ?? { tab: name, name: t(title) });
+  return [...new Set([...fixed, ...extraRows.value])];
+});
 const applications = computed(() =>
-  [...undetectedRows.value, ...extraRows.value].map(({ tab, name, rowIcon, troubled, figure, note }) => ({
+  applicationRows.value.map(({ tab, name, rowIcon, troubled, figure, note }) => ({
     id: tab,
     label: troubled && figure ? `${name} · ${note ?? figure}` : name,
     icon: rowIcon ?? getView(parseViewTabId(tab).name).icon,

@@ -31,7 +31,13 @@ const rows = computed(() =>
       :title="count(`accessReport.${kind}`, sample.count)"
       :text="t(`accessReport.${kind}Text`)"
     >
-      <template #end><AccessPathList class="finding-paths" :sample="sample" :opens-parent="kind === 'deletable'" @open="emit('open', $event)" /></template>
+      <template #end
+        ><AccessPathList
+          class="finding-paths"
+          :sample="sample"
+          :opens-parent="kind === 'deletable'"
+          @open="emit('open', $event)"
+      /></template>
     </FindingRow>
   </ul>
 </template>

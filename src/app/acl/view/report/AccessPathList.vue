@@ -35,7 +35,13 @@ const more = computed(() => count('common.andMore', sample.count - shown.value.l
           {{ t('accessReport.parentAcl') }}
         </button>
       </span>
-      <button v-else type="button" class="link" :aria-label="t('accessReport.openAcl', { path })" @click="emit('open', path)">
+      <button
+        v-else
+        type="button"
+        class="link"
+        :aria-label="t('accessReport.openAcl', { path })"
+        @click="emit('open', path)"
+      >
         <NodeName :path="path" :title="formatZnodePath(path)" />
       </button>
     </template>

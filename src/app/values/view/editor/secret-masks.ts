@@ -92,7 +92,8 @@ export class SecretMasks {
     const spans = (this.#spans = hidden === null ? [] : findEditorSpans(model.getValue(), hidden));
     const previous = this.#revealed.getRange(0)?.getStartPosition();
     const touched = findSpanAt(spans, revealAt) ?? (previous && findSpanAt(spans, model.getOffsetAt(previous)));
-    const revealed = touched && isOnLine(toEditorRange(model, touched), this.#editor.getPosition()?.lineNumber) && touched;
+    const revealed =
+      touched && isOnLine(toEditorRange(model, touched), this.#editor.getPosition()?.lineNumber) && touched;
 
     const masked = spans.filter((span) => span !== revealed);
     const further = masked.splice(MAX_MASKS - 1);

@@ -71,7 +71,7 @@ describe('the summary of a change', () => {
   });
 
   test.each([
-    ['on', 'on \t', [undefined, '·→']],
+    ['on', 'on \t', [undefined, ' \t']],
     ['on', 'on\n', [undefined, '\n']],
     ['on\n', 'on\r\n', ['\n', '\r\n']],
     ['', ' ', [undefined, ' ']],

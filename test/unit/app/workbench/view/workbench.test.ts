@@ -361,6 +361,8 @@ describe('the stored layout', () => {
     expect(loadWorkbenchLayout('p1', createStorage(JSON.stringify({ version: 2, ...layout })))).toEqual({
       ...layout,
       previewTabs: [],
+      childrenMode: 'list',
+      childrenModeByPath: {},
       isTreeHidden: false,
       favourites: undefined,
     });

@@ -87,9 +87,13 @@ const cells = computed<CellClasses>((previous) => {
   return previous !== undefined && JSON.stringify(previous) === JSON.stringify(next) ? previous : next;
 });
 
-const scrollWidthPx = computed(() => (fit.value?.scrolls ? placed.value.reduce((sum, { widthPx }) => sum + widthPx, 0) : 0));
+const scrollWidthPx = computed(() =>
+  fit.value?.scrolls ? placed.value.reduce((sum, { widthPx }) => sum + widthPx, 0) : 0,
+);
 /** Some systems hide scroll bars, and a table that ends between two columns then looks complete. */
-const hasMoreColumns = computed(() => scrollWidthPx.value - scrollLeftPx.value - measurements.roomPx.value > CELL_PADDING_PX);
+const hasMoreColumns = computed(
+  () => scrollWidthPx.value - scrollLeftPx.value - measurements.roomPx.value > CELL_PADDING_PX,
+);
 
 const style = computed(() => {
   const shown = placed.value.filter(({ isShown }) => isShown);

@@ -56,6 +56,6 @@ export function formatRecords<Row>(
     .map(({ column }) => ({ ...column, text: texts[column.key] ?? column.text }) as Column<Row>)
     .filter(({ text, path }) => text ?? path);
   const readCells = (row: Row): string[] =>
-    columns.map(({ text, path }) => (path ? formatZnodePath(path(row)) : (text?.(row) ?? '')));
+    columns.map(({ text, path }) => (path ? formatZnodePath(path(row)) : (text?.(row).trimStart() ?? '')));
   return formatLines(columns, rows.map(readCells));
 }
