@@ -155,7 +155,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
 
     test('a table shows that it has more columns, until it is scrolled to its end', async () => {
       const { page } = window;
-      const more = page.locator('.editor-group').nth(1).getByRole('button', { name: 'Scroll to more columns' }).first();
+      const more = page.getByRole('button', { name: 'Scroll to more columns' }).first();
       await focusGroup(1);
       await window.run(TABLE_SCREENS.cluster.steps);
       await more.waitFor();
