@@ -47,11 +47,17 @@ function useAvailableTabs(connectionId: string, path: string, doc: Readonly<Ref<
 }
 
 /** Records the mode in which a tab shows its children, so that a reload restores it. */
-function saveChildrenMode(connectionId: string, path: string, mode: string): void {
+function keepChildrenModeSaved(connectionId: string, path: string, getMode: () => string): void {
   const workspace = useWorkbenchStore().getWorkspace(connectionId);
   if (workspace === undefined) return;
-  const { [path]: _previous, ...others } = workspace.childrenModeByPath;
-  workspace.childrenModeByPath = mode === 'list' ? others : { ...others, [path]: mode };
+  watch(
+    getMode,
+    (mode) => {
+      const { [path]: _previous, ...others } = workspace.childrenModeByPath;
+      workspace.childrenModeByPath = mode === 'list' ? others : { ...others, [path]: mode };
+    },
+    { immediate: true },
+  );
 }
 
 export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Ref<NodeEditorState>>) {
@@ -106,11 +112,7 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
     },
     { immediate: true },
   );
-  watch(
-    () => (activeTab.value === 'children' ? selectedMode.value : 'list'),
-    (mode) => saveChildrenMode(connectionId, path, mode),
-    { immediate: true },
-  );
+  keepChildrenModeSaved(connectionId, path, () => (activeTab.value === 'children' ? selectedMode.value : 'list'));
   // Only the first read selects a sub-tab, so that another client's write never switches it.
   watch(
     doc,

@@ -57,7 +57,7 @@ function openPreview(request: RestoreRequest, at: number): void {
 
 <template>
   <DetailSection :title="t('dataDir.restore.title')">
-    <div class="stack">
+    <div class="form stack">
       <NoticeBar
         v-if="suspectLog"
         severity="warning"
@@ -69,6 +69,7 @@ function openPreview(request: RestoreRequest, at: number): void {
       <Select
         v-if="options.length > 0"
         v-model="target"
+        class="target"
         size="small"
         :label="t('dataDir.restore.into')"
         :options="options"
@@ -93,3 +94,22 @@ function openPreview(request: RestoreRequest, at: number): void {
     </div>
   </DetailSection>
 </template>
+
+<style scoped>
+/* Above a znode's history, the target and the buttons share a line, which leaves room for the diff. */
+@container znode (max-width: 720px) {
+  .form {
+    flex-flow: row wrap;
+    align-items: flex-end;
+  }
+
+  .form > :not(.target, .hstack) {
+    flex-basis: 100%;
+  }
+
+  .form > .target {
+    flex: 1 1 120px;
+    min-width: 0;
+  }
+}
+</style>
