@@ -6,6 +6,7 @@
 
 import { toHex } from '../base/bytes.ts';
 import { DerTag, readDerElement, readDerElements, decodeDerOid, type DerElement } from '../base/der.ts';
+import { decodeLatin1 } from '../base/latin1.ts';
 import { decodeUtf8 } from '../base/utf8.ts';
 
 /** The attributes for which RFC 2253 defines a keyword. */
@@ -22,10 +23,17 @@ export const KEYWORDS_BY_OID: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * The tags of PrintableString, T61String, IA5String, GeneralString, BMPString and UTF8String. Java reads all of them as
- * UTF-8.
+ * The decoders of PrintableString, T61String, IA5String, GeneralString, BMPString and UTF8String, as in Java 25. Java 17
+ * reads all of them as UTF-8.
  */
-const TEXT_TAGS: ReadonlySet<number> = new Set([0x13, 0x14, 0x16, 0x1b, 0x1e, DerTag.utf8String]);
+const DECODERS_BY_TAG: ReadonlyMap<number, (bytes: Uint8Array) => string> = new Map([
+  [0x13, decodeUtf8],
+  [0x14, decodeLatin1],
+  [0x16, decodeUtf8],
+  [0x1b, decodeUtf8],
+  [0x1e, (bytes: Uint8Array) => new TextDecoder('utf-16be').decode(bytes)],
+  [DerTag.utf8String, decodeUtf8],
+]);
 const ESCAPED = /[,=+<>#;"\\]/g;
 /** The index of the subject among a certificate's fields, not counting the optional version field. */
 const SUBJECT_FIELD_INDEX = 4;
@@ -57,8 +65,9 @@ function formatAttribute(attribute: DerElement): string | null {
   const oid = type?.tag === DerTag.oid ? decodeDerOid(type.contents) : null;
   if (oid === null || value === undefined) return null;
   const keyword = KEYWORDS_BY_OID.get(oid);
-  if (keyword === undefined || !TEXT_TAGS.has(value.tag)) return `${keyword ?? oid}=#${toHex(value.bytes)}`;
-  return `${keyword}=${escapeX500Value(decodeUtf8(value.contents))}`;
+  const decode = DECODERS_BY_TAG.get(value.tag);
+  if (keyword === undefined || decode === undefined) return `${keyword ?? oid}=#${toHex(value.bytes)}`;
+  return `${keyword}=${escapeX500Value(decode(value.contents))}`;
 }
 
 /**

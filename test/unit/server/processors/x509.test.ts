@@ -57,10 +57,11 @@ describe('subject name formatting', () => {
     expect(formatName(encodeSet(encodeAttribute('0603883703', 0x13, 'x')))).toBe('2.999.3=#130178');
   });
 
-  test('decodes every string type as UTF-8, as Java does', () => {
-    for (const tag of [0x13, 0x14, 0x16, 0x1b, 0x0c])
+  test('decodes each string type as Java does', () => {
+    for (const tag of [0x13, 0x16, 0x1b, 0x0c])
       expect(formatName(encodeSet(encodeAttribute(CN, tag, 'é')))).toBe('CN=é');
-    expect(formatName(encodeSet(encodeAttribute(CN, 0x1e, bytes('00610062'))))).toBe('CN=\\00a\\00b');
+    expect(formatName(encodeSet(encodeAttribute(CN, 0x1e, bytes('00610062'))))).toBe('CN=ab');
+    expect(formatName(encodeSet(encodeAttribute(CN, 0x14, bytes('6772f6df65'))))).toBe('CN=größe');
     expect(formatName(encodeSet(encodeAttribute(CN, 0x0c, bytes('ffc32861'))))).toBe('CN=\ufffd\ufffd(a');
   });
 
