@@ -114,13 +114,15 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
 
   test('cp -f warns before it replaces a stricter ACL', async () => {
     await main.ok('create /open x; create /strict y ip:127.0.0.0/8:cdrwa');
-    expect((await main.type('cp -f /open /strict --dry-run')).notes).toContain('more permissive on /strict');
+    expect((await main.type('cp -f /open /strict --dry-run')).notes).toContain('more permissive ACL: /strict');
   });
 
-  test('cp names the source znode whose ACL is masked', async () => {
+  test('cp names the copy of a znode whose ACL is masked', async () => {
     await main.ok('create /mask; create /mask/a x world:anyone:r,username_password:ann:pw:cdrwa');
-    expect((await main.type('cp /mask/a /maskcp')).error).toContain('cannot read the full ACL of /mask/a');
-    expect((await main.type('cp -r /mask /maskcp')).error).toContain('cannot read the full ACL of /mask/a');
+    for (const command of ['cp /mask/a /maskcp', 'cp -r /mask /maskcp']) {
+      const { notes, error } = await main.type(command);
+      expect([notes, error]).toEqual([expect.stringMatching(/hidden.*\/maskcp/), 'Nothing was written.']);
+    }
   });
 
   test.each([
@@ -139,7 +141,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
   test('deleteall says beforehand what undo cannot restore', async () => {
     await main.ok('create /doomed; create -e /doomed/e');
     await main.ok('create /doomed/masked x world:anyone:r,username_password:ann:pw:cdrwa');
-    expect(JSON.stringify(await main.type('deleteall /doomed --yes'))).toMatch(/\/doomed\/masked.*--no-archive/);
+    expect(JSON.stringify(await main.type('deleteall /doomed --yes'))).toMatch(/\/doomed\/masked.*--accept-acl/);
 
     const unsaved = await main.type('deleteall --no-archive /doomed/masked --yes');
     expect(unsaved.notes).toMatch(/cannot be undone[^]*Deleted 1 znode/);

@@ -167,7 +167,9 @@ export function toConsoleLine(
   { folder, mirrors, inheritsAcl, deletes }: HazardJob,
   flags: readonly string[],
 ): string[] {
-  const options = [...(inheritsAcl ? ['--inherit-acl'] : []), ...flags].join(' ');
+  // The console has no --ignore-field.
+  const known = flags.filter((flag) => flag !== '--accept-ignored-fields');
+  const options = [...(inheritsAcl ? ['--inherit-acl'] : []), ...known].join(' ');
   const sides = `${folder === undefined ? `${world.root}/a` : `'json://${folder}'`} ${world.root}/b`;
   const copy = mirrors ? `mirror ${options} ${sides} skip_prompt=true` : `cp -r -f --yes ${options} ${sides}`;
   return ['sh', world.address, '-c', deletes ? `deleteall --yes ${options} ${world.root}/b` : copy];
