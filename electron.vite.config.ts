@@ -75,11 +75,15 @@ const lazyChunks = lazyPackages.map((name) => ({
   test: (file: string) => file.replaceAll('\\', '/').includes(`/node_modules/${name}/`),
 }));
 
-/** Every console command imports these folders, but only `--field`, the term `field` and deletions run their code. */
-const lazyFolders = { fields: '/src/core/values/fields/', 'near-misses': '/src/core/filter/near-misses/' };
-const lazyFolderChunks = Object.entries(lazyFolders).map(([name, folder]) => ({
+/** Every console command imports these sources, but only those that read fields, delete or mask run their code. */
+const lazySources = {
+  fields: /\/src\/core\/values\/fields\//,
+  'near-misses': /\/src\/core\/filter\/near-misses\//,
+  secrets: /\/src\/core\/values\/(?:[\w-]*secret[\w-]*|logins|named-values|masks|key-[\w-]+|readable-settings)\.ts$/,
+};
+const lazySourceChunks = Object.entries(lazySources).map(([name, pattern]) => ({
   name: `lazy-${name}`,
-  test: (file: string) => file.replaceAll('\\', '/').includes(folder),
+  test: (file: string) => pattern.test(file.replaceAll('\\', '/')),
   includeDependenciesRecursively: false,
 }));
 
@@ -89,13 +93,19 @@ const lazyFolderChunks = Object.entries(lazyFolders).map(([name, folder]) => ({
  */
 const lazyRequires: Plugin = {
   name: 'lazy-requires',
-  renderChunk: (code) =>
-    code.replace(/\b(?:let|const|var) ([\w$]+) = require\("([^"]+)"\);$/gm, (line, name: string, id: string) => {
-      const isLazy = id.includes('/lazy-') || lazyBuiltins.some((builtin) => id === `node:${builtin}`);
-      // A default or namespace import reassigns the variable to a copy of all exports, which needs the real module.
-      if (!isLazy || code.includes(`\n${name} = `)) return line;
-      return `let ${name} = new Proxy({}, { get: (_, key) => (${name} = require("${id}"))[key] });`;
-    }),
+  renderChunk(code) {
+    for (const [line, name, id] of code.matchAll(/\b(?:let|const|var) ([\w$]+) = require\("([^"]+)"\);$/gm)) {
+      if (!id?.includes('/lazy-') && !lazyBuiltins.some((builtin) => id === `node:${builtin}`)) continue;
+
+      // A default or namespace import then copies all exports, which must wait too.
+      const [copying = '', copy = name] = new RegExp(`\\n${name?.replaceAll('$', '\\$')} = (.*);`).exec(code) ?? [];
+      const load = `(${name} = require("${id}"), ${name} = ${copy})`;
+      code = code
+        .replace(copying, '')
+        .replace(line, () => `let ${name} = new Proxy({}, { get: (_, key) => ${load}[key] });`);
+    }
+    return code;
+  },
 };
 
 /**
@@ -141,7 +151,7 @@ export default defineConfig({
           // This only escapes non-ASCII characters, which make a whole file slower to load.
           minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
           comments: { legal: true, annotation: false, jsdoc: false },
-          codeSplitting: { groups: [...lazyChunks, ...lazyFolderChunks] },
+          codeSplitting: { groups: [...lazyChunks, ...lazySourceChunks] },
           entryFileNames: '[name].js',
           chunkFileNames: 'chunks/[name]-[hash].js',
         },

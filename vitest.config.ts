@@ -71,7 +71,6 @@ const unitSetup = 'test/support/unit-setup.ts';
 const unitOptions = {
   testTimeout: seconds(isSoakRun ? 3_600 : 300),
   hookTimeout: seconds(300),
-  expect: { poll: { timeout: seconds(30) } },
   setupFiles: unitSetup,
   unstubEnvs: true,
 };
@@ -100,6 +99,8 @@ export default defineConfig({
     ...(process.argv.some((argument) => argument.startsWith('--maxWorkers')) ? {} : { maxWorkers: defaultWorkerCount }),
     // Each run, and each stage of `npm run test:all`, would otherwise transform the same source files again.
     fsModuleCache: true,
+    // This also ends a polled function that is still running, so it leaves room for a command on a busy machine.
+    expect: { poll: { timeout: seconds(30) } },
     env: {
       // No test may write to the contributor's keychain.
       ZOOSCOPE_KEYCHAIN: 'no',

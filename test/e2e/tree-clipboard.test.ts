@@ -80,7 +80,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the clipb
       await page.keyboard.press(key);
     // A paste that overwrites puts the focus on its rows, so that Enter cannot confirm it unseen.
     await getReview(page).locator('[role=listbox]:focus').waitFor();
-    for (const key of ['ArrowDown', ' ', 'Shift+Tab', 'Shift+Tab']) await page.keyboard.press(key);
+    for (const key of ['ArrowDown', ' ']) await page.keyboard.press(key);
+    await getReview(page).locator('button:enabled', { hasText: 'Copy 1 znode' }).waitFor();
+    // The button is the review's last control.
+    for (let tabs = 0; tabs < 10 && (await page.locator('button.apply:focus').count()) === 0; tabs++)
+      await page.keyboard.press('Tab');
     await pressFocused('Copy 1 znode');
     await expectChildren('/arrows/to', ['a', 'b', 'inner']);
     expect(await suite.other.run("result = zk.get('/arrows/to/b')[0].decode()")).toBe('other');

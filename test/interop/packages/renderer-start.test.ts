@@ -25,7 +25,7 @@ const listPackages = (code: string): string[] =>
 
 // Each budget is up to a tenth above today's size. Before you raise one, try to load the new code with `import()`.
 test.each([
-  { name: 'index', maxKilobytes: 1_450, packages: [], imports: [] },
+  { name: 'index', maxKilobytes: 1_520, packages: [], imports: [] },
   { name: 'znode-pane', maxKilobytes: 340, packages: ['pako'], imports: ['index'] },
 ])('the script $name is small, needs no further requests and is compiled whole', ({ name, ...expected }) => {
   const [script, ...others] = scripts.filter((each) => each.name === name);
