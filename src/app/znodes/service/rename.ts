@@ -16,8 +16,8 @@ import { getSessionIdentities } from '../../connections/service/identities.ts';
 import { scanForDeletion } from './delete-scan.ts';
 import { isUndeletableSystemPath } from './system-paths.ts';
 import {
-  blocksChildren,
   fitsInOneTransaction,
+  mayMoveChildren,
   readSmallSubtrees,
   toTransferChange,
   type SmallTransferDeps,
@@ -52,8 +52,9 @@ export async function previewRename(
     stat: { cversion, numChildren, version },
   }));
   const counters = planTransferCounters(connection, znodes, identities);
+  // If the permissions are unknown, the transaction is tried, because it changes nothing if the server denies it.
   const isRestricted = znodes.some(
-    ({ acl, stat }) => acl !== null && blocksChildren(acl, stat.numChildren, identities),
+    ({ acl, stat }) => acl !== null && mayMoveChildren(acl, stat.numChildren, identities) === false,
   );
   const isAtomic = fitsInOneTransaction(connection, scan) && !needsJob(connection, counters) && !isRestricted;
   // The review of a job has its own warning.

@@ -127,12 +127,20 @@ export function toTransferChange(
 }
 
 /**
- * Whether a znode's ACL may keep one transaction from moving its children. The transaction needs CREATE on each new
- * parent, and DELETE on each old one. A job can use a temporary ACL instead.
+ * Whether a znode's ACL lets one transaction move its children, or null if that is unknown. The transaction needs
+ * CREATE on each new parent, and DELETE on each old one. A job can use a temporary ACL instead.
  */
-export function blocksChildren(acl: readonly Acl[], numChildren: number, identities: SessionIdentities): boolean {
+export function mayMoveChildren(
+  acl: readonly Acl[],
+  numChildren: number,
+  identities: SessionIdentities,
+): boolean | null {
+  if (numChildren === 0) return true;
+
   const permissions = getSessionPermissions(acl, identities);
-  return numChildren > 0 && !(permissions.create === true && permissions.delete === true);
+  const needed = [permissions.create, permissions.delete];
+  if (needed.includes(false)) return false;
+  return needed.includes(null) ? null : true;
 }
 
 function findZnodeWarning(
@@ -141,7 +149,7 @@ function findZnodeWarning(
 ): TransferWarning | null {
   if (kind === 'ephemeral') return 'ephemeral';
   if (acl === null || aclMasked) return 'aclHidden';
-  if (blocksChildren(acl, stat.numChildren, identities)) return 'aclRestricts';
+  if (mayMoveChildren(acl, stat.numChildren, identities) !== true) return 'aclRestricts';
   return findAclWarnings(null, acl, identities).length > 0 ? 'aclRestricts' : null;
 }
 

@@ -2,6 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { Perms, type Acl } from '#core/model/acl.ts';
+import { ErrorCode } from '#core/model/error-code.ts';
+import { KeeperError } from '#core/model/errors.ts';
 import { createServiceHarness, type ServiceHarness } from '../../shared/service/service-harness.ts';
 
 const readOnlyAcl: Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];
@@ -122,4 +124,18 @@ test.each([
 
   h.ensemble.put('/t/a/sealed/child');
   expect(await preview()).toMatchObject({ isAtomic: false });
+});
+
+test('a rename stays one transaction if the permissions on a parent are unknown', async () => {
+  const h = createServiceHarness();
+  const connectionId = await h.open();
+  // A server before 3.7 does not report the session's identities.
+  h.client.whoAmI = () => Promise.reject(new KeeperError(ErrorCode.Unimplemented));
+  const { READ, ADMIN, ALL } = Perms;
+  h.ensemble.put('/t/a', '', [
+    { perms: READ | ADMIN, id: { scheme: 'world', id: 'anyone' } },
+    { perms: ALL, id: { scheme: 'ip', id: '10.0.0.0/8' } },
+  ]);
+  h.ensemble.put('/t/a/child');
+  expect(await h.call('node.renamePreview', { connectionId, path: '/t/a' })).toMatchObject({ isAtomic: true });
 });
