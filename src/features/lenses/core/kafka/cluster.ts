@@ -1,5 +1,6 @@
 /** Reads a Kafka cluster from the znode layout of `kafka.zk.ZkData`, which Kafka uses up to 3.9. */
 
+import { findPathViolation } from '#core/model/znode-path.ts';
 import {
   asArrayOrEmpty,
   asInteger,
@@ -66,7 +67,7 @@ export interface KafkaClusterState {
   readonly overrides: readonly KafkaConfigOverride[];
   /** The entries of /admin/reassign_partitions whose partition does not exist. */
   readonly staleReassignments: readonly KafkaReassignment[];
-  /** /migration, if it has no data. Only Kafka's security tool creates it so, and no migration has written it. */
+  /** /migration, if it has no data and no children. Kafka's security tool creates it so, and no migration has written it. */
   readonly emptyMigration: LensZnodeMetadata | null;
 }
 
@@ -174,7 +175,7 @@ async function readController(tree: LensTree) {
   const [znode, migration] = await Promise.all([tree.readJson('controller', 'brokerid'), tree.stat('migration')]);
   const controller = znode === null && tree.live === undefined ? undefined : znode;
   const isMigrated = (asInteger(controller?.json['kraftControllerEpoch']) ?? -1) >= 0;
-  const emptyMigration = migration?.stat.dataLength === 0 ? migration : null;
+  const emptyMigration = migration?.stat.dataLength === 0 && migration.stat.numChildren === 0 ? migration : null;
   const mayBeMigrated = isMigrated || (controller == null && migration !== null && emptyMigration === null);
   return { controller, isMigrated, mayBeMigrated, emptyMigration };
 }
@@ -202,7 +203,7 @@ async function findStaleReassignments(
   const otherNames = new Set(reassignments.map(({ topic }) => topic).filter((name) => !topicsByName.has(name)));
   const missingNames = new Set(
     await tree.mapConcurrently(tree.reader.takeSample([...otherNames]), async (name) =>
-      (await tree.stat(`brokers/topics/${name}`)) === null ? name : null,
+      (await isTopicMissing(tree, name)) ? name : null,
     ),
   );
 
@@ -210,6 +211,12 @@ async function findStaleReassignments(
     const topic = topicsByName.get(name);
     return topic === undefined ? missingNames.has(name) : listReplicas({ topic, index }).length === 0;
   });
+}
+
+/** A plan is often written by hand, so a name may not even be a valid path. */
+async function isTopicMissing(tree: LensTree, name: string): Promise<boolean> {
+  const path = tree.path(`brokers/topics/${name}`);
+  return findPathViolation(path) !== null || (await tree.stat(path)) === null;
 }
 
 const listReplicas = ({ topic, index }: Omit<KafkaPartitionZnodes, 'state'>): string[] =>

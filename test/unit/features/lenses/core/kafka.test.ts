@@ -191,6 +191,7 @@ describe('topics', () => {
     test.each([
       ['deleted', 0],
       ['orders', 9],
+      ['orders/', 0],
     ])('is a warning if the partition %s-%i does not exist', async (topic, partition) => {
       expect(await findProblems(plan(topic, partition))).toEqual(['moveStale']);
       const { answers } = await readLensReportSummary('kafka', plan(topic, partition));
@@ -287,6 +288,15 @@ describe('migration to KRaft', () => {
     );
     expect((await readLensReportSummary('kafka', scene, { hasEphemerals: false })).headline).not.toMatch(/out of date/);
     expect((await readLensReportSummary('kafka', load('migration'))).codes).not.toContain('migrationEmpty');
+  });
+
+  test('a /migration with children belongs to another application, so deleting it is not suggested', async () => {
+    const scene = {
+      ...load('healthy'),
+      '/kafka/migration': createPersistentZnodeFixture(),
+      '/kafka/migration/step': createPersistentZnodeFixture(),
+    };
+    expect((await readLensReportSummary('kafka', scene)).codes).not.toContain('migrationEmpty');
   });
 
   test('without a broker in ZooKeeper mode, the state may be outdated and problems are only inferred', async () => {
