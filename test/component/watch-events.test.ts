@@ -3,6 +3,8 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, onTestFinished, test } from 'vitest';
 import { h } from 'vue';
+import { ErrorCode } from '#core/model/error-code.ts';
+import { KeeperError } from '#core/model/errors.ts';
 import { useEventFeedStore } from '#app/watches/view/stores/feed.ts';
 import { useWatchesStore } from '#app/watches/view/stores/watches.ts';
 import WatchEventsPanel from '#app/watches/view/WatchEventsPanel.vue';
@@ -41,4 +43,16 @@ test.each([
   await logIn('bob');
   await harness.clock.advance(1_000);
   await waitFor(() => expect(document.body.textContent).not.toContain('cannot read'));
+});
+
+test('without persistent watches, the panel says that an unreadable subtree is not reported on any version', async () => {
+  const { harness, connectionId, show, create } = await openWindow();
+  harness.client.addWatch = () => Promise.reject(new KeeperError(ErrorCode.Unimplemented));
+  create('/app', 'world:anyone:cdrwa');
+  create('/app/secret', 'world:anyone:cdwa');
+  await show(() => h(WatchEventsPanel, { connectionId }));
+
+  await useWatchesStore().add(connectionId, '/app', 'recursive');
+  await harness.clock.advance(1_000);
+  await waitForText('This session cannot read /app/secret, so changes to it and its descendants are not reported.');
 });

@@ -17,7 +17,9 @@ export function describeUnreportedChanges(watch: UserWatchStatus): string {
   const sentences: string[] = [];
   if (baseline?.unreadable !== undefined) {
     const { count: total, firstPath } = baseline.unreadable;
-    sentences.push(count('watches.warnings.unreadDescendants', total, { path: firstPath }));
+    // An emulated watch needs READ permission on every server, and cannot find the descendants either.
+    const key = emulated ? 'unwatchedSubtrees' : 'unreadDescendants';
+    sentences.push(count(`watches.warnings.${key}`, total, { path: firstPath }));
   }
   if (emulated && baseline?.state === 'incomplete')
     sentences.push(t('watches.warnings.partlyWatched', { limit: formatLimit() }));

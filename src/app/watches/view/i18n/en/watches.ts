@@ -63,6 +63,8 @@ export const watchesMessages = {
       'This session cannot read {path}. Since ZooKeeper 3.8.4 and 3.9.2, only changes to its readable descendants are reported.',
     unreadDescendants:
       'This session cannot read {n||{n} znodes, such as }{path}. Since ZooKeeper 3.8.4 and 3.9.2, {n|its|their} changes are not reported.',
+    unwatchedSubtrees:
+      'This session cannot read {n||{n} znodes, such as }{path}, so changes to {n|it and its|them and their} descendants are not reported.',
     more: 'The Watches view has {n} more {n|warning|warnings}.',
   },
   resume: {

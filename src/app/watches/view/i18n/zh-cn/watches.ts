@@ -58,6 +58,7 @@ export const watchesMessages: TranslationOf<typeof en> = {
     unread: '当前会话无权读取 {path}。自 ZooKeeper 3.8.4 和 3.9.2 起，其变更不会报告。',
     unreadRecursive: '当前会话无权读取 {path}。自 ZooKeeper 3.8.4 和 3.9.2 起，只会报告其可读后代节点的变更。',
     unreadDescendants: '当前会话无权读取 {n} 个节点（如 {path}）。自 ZooKeeper 3.8.4 和 3.9.2 起，其变更不会报告。',
+    unwatchedSubtrees: '当前会话无权读取 {n} 个节点（如 {path}），因此这些节点及其后代节点的变更不会报告。',
     more: '“监听”视图中还有 {n} 条警告。',
   },
   resume: { offer: '上次使用此连接时有 {n} 个生效的监听。', action: '恢复监听', failed: '部分监听未能恢复' },
