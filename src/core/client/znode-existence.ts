@@ -34,6 +34,14 @@ export async function znodeExists(client: ExistsClient, path: string, options?: 
   return (await getStatIfReadable(client, path, options)) !== null;
 }
 
+/** Returns whether the connection string has a chroot that does not exist. Without a chroot, it sends no request. */
+export async function isChrootMissing(
+  client: Pick<ZooKeeper, 'exists' | 'chroot'>,
+  options?: CallOptions,
+): Promise<boolean> {
+  return client.chroot !== '' && !(await znodeExists(client, '/', options));
+}
+
 /**
  * Reads a znode's stat with `exists`, and falls back to `getACL`, which requires either READ or ADMIN permission.
  *

@@ -3,8 +3,7 @@
  * codes.
  */
 
-import type { CancelSignal } from '#core/base/signal.ts';
-import { znodeExists } from '#core/client/znode-existence.ts';
+import { isChrootMissing } from '#core/client/znode-existence.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '#core/model/errors.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '../../shared/node/exit-codes.ts';
@@ -44,7 +43,8 @@ export async function runQueryCommand<Ensemble extends CliEnsembleConnection>(
   try {
     const ensemble = await query.open();
     try {
-      if (query.readsNodes && (await isChrootMissing(ensemble, signal))) {
+      // In a missing chroot, a query would report an empty result as if it were valid.
+      if (query.readsNodes && ensemble.isSessionEstablished && (await isChrootMissing(ensemble.client, { signal }))) {
         reportError({
           code: 'NoNode',
           message: `the chroot ${escapeForDisplay(ensemble.client.chroot)} does not exist (NoNode)`,
@@ -66,15 +66,4 @@ export async function runQueryCommand<Ensemble extends CliEnsembleConnection>(
     );
     return error instanceof UsageError ? EXIT_USAGE : EXIT_QUERY_FAILED;
   }
-}
-
-/**
- * Returns whether the connect string has a chroot that does not exist. Without this check, a query would report an
- * empty result as if it were valid.
- */
-export async function isChrootMissing(
-  { client, isSessionEstablished }: CliEnsembleConnection,
-  signal: CancelSignal,
-): Promise<boolean> {
-  return isSessionEstablished && client.chroot !== '' && !(await znodeExists(client, '/', { signal }));
 }

@@ -9,7 +9,7 @@ import type { CommandToken } from '#core/model/command-tokenizer.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatJsonLine } from '#core/model/report-json.ts';
 import { isKeeperError, ZooError } from '#core/model/errors.ts';
-import { isNoAuthError, znodeExists } from '#core/client/znode-existence.ts';
+import { isChrootMissing, isNoAuthError } from '#core/client/znode-existence.ts';
 import { findSaslAclEvidence } from '#core/model/sasl-acl.ts';
 import { toZkCliToken } from '../core/zkcli-tokenizer.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
@@ -230,7 +230,7 @@ export class ConsoleShell implements CommandInterpreter {
     if (!(error instanceof ZooError) || error.code !== 'NoNode') return error;
     try {
       const { client } = await this.state.session(signal);
-      if (client.chroot === '' || (await znodeExists(client, '/', { signal }))) return error;
+      if (!(await isChrootMissing(client, { signal }))) return error;
 
       const path = isKeeperError(error, 'NoNode') ? (error.path ?? '/') : '/';
       const outcome = error.category === 'usage' ? 'usage' : 'failed';

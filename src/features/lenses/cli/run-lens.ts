@@ -29,7 +29,7 @@ import { indexExportFile } from '#core/transfer/format/index-file.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import { readTreeFromDataDir } from '../../data-dir/cli/open-data-dir.ts';
 import { isDataDirConnectArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
-import { isChrootMissing } from '#app/ensemble/cli/run-query.ts';
+import { isChrootMissing } from '#core/client/znode-existence.ts';
 import { toTransferEndpoint } from '#app/ensemble/cli/session-endpoint.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import {
@@ -150,7 +150,7 @@ async function withSource(
     );
   } catch (error) {
     const isBadPath = error instanceof UsageError && error.code === 'BadPath';
-    if (!isBadPath || !(await isChrootMissing(ensemble, run.signal))) throw error;
+    if (!isBadPath || !(await isChrootMissing(ensemble.client, { signal: run.signal }))) throw error;
 
     const chroot = escapeForDisplay(ensemble.client.chroot);
     throw new UsageError('BadPath', `the chroot ${chroot} does not exist (NoNode). Check the connection string`);

@@ -5,7 +5,7 @@
 
 import { formatCount } from '#core/base/units.ts';
 import { onCancel } from '#core/base/signal.ts';
-import { znodeExists } from '#core/client/znode-existence.ts';
+import { isChrootMissing } from '#core/client/znode-existence.ts';
 import { createEmptyScanCounts, type SubtreeScanCounters } from '#app/sources/contract/scan.ts';
 import type { NodeFilter } from '#core/filter/filter.ts';
 import { getFilterRootPath } from '#core/filter/matcher.ts';
@@ -130,7 +130,7 @@ async function openLiveSource(
   { command, stderr }: RunSearchOptions,
 ): Promise<ScanSource> {
   const { client, scanRootStat: stat } = ensemble;
-  if (stat === undefined && client.chroot !== '' && !(await znodeExists(client, '/')))
+  if (stat === undefined && (await isChrootMissing(client)))
     throw new UsageError('BadPath', `the chroot ${escapeForDisplay(client.chroot)} does not exist`);
   const endpoint = toTransferEndpoint(ensemble, control.signal);
   await endpoint.prepare();
