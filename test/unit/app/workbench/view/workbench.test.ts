@@ -368,6 +368,13 @@ describe('the stored layout', () => {
     });
   });
 
+  test('keeps the modes of the Children tab, but only the valid ones of open tabs', () => {
+    const childrenModeByPath = { '/open': 'values', '/invalid': 7, '/closed': 'values' };
+    const layout = { version: 3, tabs: ['/open', '/invalid'], childrenMode: 'values', childrenModeByPath };
+    const loaded = loadWorkbenchLayout('p1', createStorage(JSON.stringify(layout)));
+    expect([loaded.childrenMode, loaded.childrenModeByPath]).toEqual(['values', { '/open': 'values' }]);
+  });
+
   describe('of version 1', () => {
     // Version 1 stored neither a `version` nor the selected Stat or Watch tab of a znode.
     const version1 = {
