@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { defineComponent, h } from 'vue';
+import { Perms, type Acl } from '#core/model/acl.ts';
 import AddCredentialsButton from '#app/acl/view/AddCredentialsButton.vue';
 import AclTab from '#app/acl/view/AclTab.vue';
 import { ACL_TEMPLATES } from '#app/acl/view/acl-templates.ts';
@@ -42,7 +43,8 @@ async function openAclTab(...passwords: string[]) {
   });
   await show(() => h(tab));
   await findControl('Add entry');
-  return { readAcl, useCreatorOnly: () => useAclStore().edit(connectionId, PATH, ACL_TEMPLATES.creator) };
+  const edit = (acl: readonly Acl[]) => useAclStore().edit(connectionId, PATH, acl);
+  return { readAcl, edit, useCreatorOnly: () => edit(ACL_TEMPLATES.creator) };
 }
 
 async function addUser(password: string, button: string): Promise<void> {
@@ -140,4 +142,13 @@ test('Add credentials trims the name', async () => {
   await fill('Password', 'pw');
   await click(/^Add$/);
   await waitFor(() => expect(isAdded).toBe(true));
+});
+
+test('Replace with hash trims the name but not the password', async () => {
+  const { readAcl, edit } = await openAclTab(' pw ');
+  edit([{ perms: Perms.ALL, id: { scheme: 'digest', id: ' bob : pw ' } }]);
+  await click('Replace with hash');
+  await waitUntilSavable();
+  await click('Save');
+  await waitFor(() => expect(readAcl(PATH)).toEqual([toEntry(' pw ')]));
 });

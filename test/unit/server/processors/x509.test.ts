@@ -1,4 +1,4 @@
-/** Tests that certificate subjects are formatted and parsed as in Java. The expected values come from Java 17. */
+/** Tests that certificate subjects are formatted and parsed as in Java. The expected values come from Java 17 and 25. */
 
 import { describe, expect, test } from 'vitest';
 import { isDistinguishedName } from '#server/processors/auth/x509/distinguished-name.ts';

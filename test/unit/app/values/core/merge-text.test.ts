@@ -211,6 +211,14 @@ test.each([
   expect([await merge(base, mine, theirs), await merge(base, theirs, mine)]).toEqual([expected, expected]);
 });
 
+test.each(['on-profile', 'onProfile', 'on_profile'])('a Spring document is identified by %s', async (key) => {
+  const render = (profile: string, port: number, ttl: number): string =>
+    `port: 1\n---\nspring.config.activate.${key}: ${profile}\nport: ${port}\nttl: ${ttl}\n`;
+  const base = render('prod', 3, 4);
+  expect(await merge(base, render('prod', 5, 4), render('prod', 3, 6))).toBe(render('prod', 5, 6));
+  expect(await merge(base, render('dev', 3, 4), render('prod', 3, 6))).toBe('changedAndRemoved');
+});
+
 test('a setting that both sides added in different places occurs once', async () => {
   expect(await merge('a=1\nb=2\n', 'n=5\na=1\nb=2\n', 'a=1\nb=2\nn=5\n')).toBe('a=1\nb=2\nn=5\n');
 });
