@@ -4,9 +4,9 @@
  * in reverse order. If an attribute has no keyword such as CN, it is written as its OID with a hex-encoded DER value.
  */
 
-import { toHex } from '../base/bytes.ts';
+import { toDataView, toHex } from '../base/bytes.ts';
 import { DerTag, readDerElement, readDerElements, decodeDerOid, type DerElement } from '../base/der.ts';
-import { decodeLatin1 } from '../base/latin1.ts';
+import { decodeLatin1, fromCodeUnits } from '../base/latin1.ts';
 import { decodeUtf8 } from '../base/utf8.ts';
 
 /** The attributes for which RFC 2253 defines a keyword. */
@@ -22,6 +22,11 @@ export const KEYWORDS_BY_OID: ReadonlyMap<string, string> = new Map([
   ['0.9.2342.19200300.100.1.1', 'UID'],
 ]);
 
+function decodeUtf16Be(bytes: Uint8Array): string {
+  const view = toDataView(bytes);
+  return fromCodeUnits(Uint16Array.from({ length: Math.floor(bytes.length / 2) }, (_, at) => view.getUint16(2 * at)));
+}
+
 /**
  * The decoders of PrintableString, T61String, IA5String, GeneralString, BMPString and UTF8String, as in Java 25. Java 17
  * reads all of them as UTF-8.
@@ -31,7 +36,7 @@ const DECODERS_BY_TAG: ReadonlyMap<number, (bytes: Uint8Array) => string> = new 
   [0x14, decodeLatin1],
   [0x16, decodeUtf8],
   [0x1b, decodeUtf8],
-  [0x1e, (bytes: Uint8Array) => new TextDecoder('utf-16be').decode(bytes)],
+  [0x1e, decodeUtf16Be],
   [DerTag.utf8String, decodeUtf8],
 ]);
 const ESCAPED = /[,=+<>#;"\\]/g;
