@@ -96,7 +96,7 @@ async function* readZstdFrame(reader: ChunkReader, name: string): AsyncGenerator
   if ((flags & CHECKSUM_FLAG) !== 0) await takeExactly(reader, CHECKSUM_BYTES);
 }
 
-/** Node's decoder stops after the first frame, so this uses the one for znode data. It keeps only the window in memory. */
+/** Reads every frame with the block decoder for znode data, and keeps only the window in memory. */
 export async function* unzstd(reader: ChunkReader, name: string): AsyncGenerator<Uint8Array> {
   for (let magic = await reader.take(4); magic.length > 0; magic = await reader.take(4)) {
     const isData = magic.toString('latin1') === ZSTD_MAGIC;
