@@ -7,15 +7,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LensZnodeSource, SessionClientConnection } from '#features/lenses/core/kit/reader.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
-import { KeeperError, UsageError } from '#core/model/errors.ts';
+import { KeeperError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
-import {
-  isInSubtree,
-  getZnodeName,
-  getInvalidPathText,
-  getParentPath,
-  listPathsFromRoot,
-} from '#core/model/znode-path.ts';
+import { isInSubtree, getZnodeName, getParentPath, listPathsFromRoot } from '#core/model/znode-path.ts';
 import type { KazooClient } from '../kazoo.ts';
 
 export interface ZnodeFixture {
@@ -155,8 +149,6 @@ export function createFixtureLensSource(
   const createReader =
     <T>(read: (path: string) => T) =>
     (path: string): Promise<T> => {
-      const problem = getInvalidPathText(path);
-      if (problem !== null) return Promise.reject(new UsageError('BadPath', problem));
       if (!children.has(path)) return Promise.reject(new KeeperError(ErrorCode.NoNode, path));
       return denied?.(path) === true
         ? Promise.reject(new KeeperError(ErrorCode.NoAuth, path))

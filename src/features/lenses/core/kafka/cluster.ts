@@ -1,6 +1,5 @@
 /** Reads a Kafka cluster from the znode layout of `kafka.zk.ZkData`, which Kafka uses up to 3.9. */
 
-import { findPathViolation } from '#core/model/znode-path.ts';
 import {
   asArrayOrEmpty,
   asInteger,
@@ -203,7 +202,7 @@ async function findStaleReassignments(
   const otherNames = new Set(reassignments.map(({ topic }) => topic).filter((name) => !topicsByName.has(name)));
   const missingNames = new Set(
     await tree.mapConcurrently(tree.reader.takeSample([...otherNames]), async (name) =>
-      (await isTopicMissing(tree, name)) ? name : null,
+      (await tree.stat(`brokers/topics/${name}`)) === null ? name : null,
     ),
   );
 
@@ -211,12 +210,6 @@ async function findStaleReassignments(
     const topic = topicsByName.get(name);
     return topic === undefined ? missingNames.has(name) : listReplicas({ topic, index }).length === 0;
   });
-}
-
-/** A plan is often written by hand, so a name may not even be a valid path. */
-async function isTopicMissing(tree: LensTree, name: string): Promise<boolean> {
-  const path = tree.path(`brokers/topics/${name}`);
-  return findPathViolation(path) !== null || (await tree.stat(path)) === null;
 }
 
 const listReplicas = ({ topic, index }: Omit<KafkaPartitionZnodes, 'state'>): string[] =>
