@@ -21,7 +21,7 @@ export const configFileMessages = defineMessages('configFile', {
   notProperties: 'the file looks like YAML, JSON or XML, not like properties. Check the selected format',
   tooComplex: 'the file is nested too deeply, or its aliases expand too far. Simplify it',
   invalidYaml: 'invalid YAML: {detail}',
-  noBreakSpace: 'a no-break space (U+00A0) follows the key. Replace it with an ordinary space',
+  noBreakSpace: 'a no-break space (U+00A0) follows the key or indents the line. Replace it with an ordinary space',
   invalidJson: 'invalid JSON at column {column}. JSON allows no comments, trailing commas or unquoted text',
   invalidEscape: '\\u must be followed by four hex digits. Write a backslash as \\\\',
   notMap: 'the top level must be a map of keys to values. Check that the file has this format',

@@ -43,14 +43,23 @@ export function readYamlDocuments(text: string): ConfigKey[][] {
   const { documents, fault } = parseYaml(text);
   if (fault !== undefined) throw createBadExportError(findLine(fault.at), describeFault(fault.fault));
 
-  // A document in which a no-break space follows each key is valid YAML, but only one long scalar.
-  for (const root of documents) {
-    const found = root.kind === 'scalar' ? findNoBreakSpace(text, root.range.start) : null;
-    if (found !== null) throw createBadExportError(findLine(found.at), describeFault(found.fault));
-  }
+  for (const root of documents) rejectNoBreakSpaces(text, root, findLine);
 
   const flattener = new YamlFlattener(findLine);
   return documents.map((root) => flattener.flatten(root));
+}
+
+/** No-break spaces often leave the YAML valid, but turn nested keys into one scalar, or move them to the top level. */
+function rejectNoBreakSpaces(text: string, root: Field, findLine: (offset: number) => number): void {
+  const keysAndValues = listYamlNodes(root).flatMap((node) =>
+    node.kind === 'map' ? node.entries.map(getKeyField) : node,
+  );
+
+  for (const node of keysAndValues) {
+    if (node.kind !== 'scalar' || node.style !== 'plain' || !node.value.includes('\u00a0')) continue;
+    const found = findNoBreakSpace(text, node.range.start);
+    if (found !== null) throw createBadExportError(findLine(found.at), describeFault(found.fault));
+  }
 }
 
 function describeFault(kind: YamlErrorKind): KeyedMessage {

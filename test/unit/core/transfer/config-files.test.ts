@@ -66,6 +66,18 @@ test('a YAML file has a znode for each key, with the text as typed', async () =>
   });
 });
 
+test('a YAML value keeps its no-break spaces', async () => {
+  const text =
+    'price: 5\u00a0€\nnote: Prix:\u00a05\nitems:\n  - a\u00a0b\n  - "c:\u00a0d"\nblock: |\n  \u00a0e:\u00a0f\n';
+  expect(await read('yaml', text)).toEqual({
+    price: '5\u00a0€',
+    note: 'Prix:\u00a05',
+    'items[0]': 'a\u00a0b',
+    'items[1]': 'c:\u00a0d',
+    block: '\u00a0e:\u00a0f\n',
+  });
+});
+
 test('a properties file has a level for each dot, except in brackets and below an empty value', async () => {
   expect(await read('properties', CONFIG_SAMPLES.properties.text)).toEqual({
     'server/port': '8080',
@@ -201,6 +213,12 @@ test.each<[string, ConfigFormat, string | Uint8Array, string]>([
   ['a duplicate key', 'json', '{"a": 1,\n"a": 2}', 'line 2: the key a appears twice'],
   ['a syntax error', 'yaml', 'a: 1\n\tb: 2', 'invalid YAML: '],
   ['a no-break space', 'yaml', 'a: 1\nb:\u00a02', 'line 2: a no-break space (U+00A0) follows the key'],
+  ['a no-break space after a nested key', 'yaml', 'server:\n  port:\u00a08080', 'line 2: a no-break space'],
+  ['a no-break space in a list item', 'yaml', 'hosts:\n  - name:\u00a0a', 'line 2: a no-break space'],
+  ['a no-break space after a dash', 'yaml', 'hosts:\n  -\u00a0a', 'line 2: a no-break space'],
+  ['a key indented with no-break spaces', 'yaml', 'server:\n\u00a0 port: 8080', 'line 2: a no-break space'],
+  ['a list indented with no-break spaces', 'yaml', 'hosts:\n\u00a0\u00a0- a', 'line 2: a no-break space'],
+  ['a line with only a no-break space', 'yaml', 'a: 1\n\u00a0\nb: 2', 'line 2: a no-break space'],
   ['only no-break spaces', 'yaml', '# app\na:\u00a01\nb:\u00a02', 'line 2: a no-break space'],
   ['a syntax error', 'json', '{"a": 1,\n}', 'line 2: invalid JSON at column 1'],
   ['a bad escape', 'properties', 'a=1\nb=C:\\users', 'line 2: \\u must be followed by four hex digits'],

@@ -34,12 +34,15 @@ interface ParserError {
 
 /** Matches a line up to the no-break space that follows the colon of its key, as in text from a web page. */
 const KEY_WITH_NO_BREAK_SPACE = /^[ \t-]*(?:"[^"\n]*"|'[^'\n]*'|[^\s"'#:-][^\n#:]*):(?=\u00a0)/;
+/** Matches a line up to a no-break space in its indentation, or after the dash of a list item. */
+const INDENT_WITH_NO_BREAK_SPACE = /^[ \t-]*(?=\u00a0)/;
 
-/** Returns a fault if a no-break space keeps the line at `offset` from being a key and its value. */
+/** Returns a fault if the line at `offset` has a no-break space where YAML's structure needs an ordinary one. */
 export function findNoBreakSpace(text: string, offset: number): YamlFault | null {
   const lineStart = findLineStart(text, offset);
-  const key = KEY_WITH_NO_BREAK_SPACE.exec(text.slice(lineStart))?.[0];
-  return key === undefined ? null : { fault: 'noBreakSpace', at: lineStart + key.length };
+  const rest = text.slice(lineStart);
+  const before = INDENT_WITH_NO_BREAK_SPACE.exec(rest) ?? KEY_WITH_NO_BREAK_SPACE.exec(rest);
+  return before === null ? null : { fault: 'noBreakSpace', at: lineStart + before[0].length };
 }
 
 const findLastScalar = (events: readonly Event[]): ScalarEvent | undefined =>

@@ -20,7 +20,7 @@ export const configFile: BackendTranslations<typeof configFileMessages> = {
     notProperties: '文件内容像是 YAML、JSON 或 XML，而不是 properties。请检查所选格式是否正确',
     tooComplex: '文件嵌套过深，或别名展开后过大。请简化该文件',
     invalidYaml: 'YAML 格式无效：{detail}',
-    noBreakSpace: '键后面是不换行空格（U+00A0）。请替换为普通空格',
+    noBreakSpace: '键后面或缩进中有不换行空格（U+00A0）。请替换为普通空格',
     invalidJson: '第 {column} 列的 JSON 格式无效。JSON 不允许注释、末尾逗号或不带引号的文本',
     invalidEscape: '\\u 后必须是四位十六进制数。反斜杠请写作 \\\\',
     notMap: '顶层必须是键值映射。请检查所选格式是否正确',
