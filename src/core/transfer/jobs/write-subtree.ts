@@ -155,6 +155,7 @@ async function writePasses(
     counters,
     selection,
     isAtomic,
+    isSelection: options.only !== null,
     inspectResult: options.hooks.inspectResult,
   };
   const readAgain = (after: string | null) => readPairs(run, opened, options, after, null);

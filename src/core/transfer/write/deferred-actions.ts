@@ -29,7 +29,7 @@ export interface DeferredWrite {
   blocked: boolean;
   /** Like `blocked`, but the descendant was excluded, so keeping this znode is the intended result. */
   hasExcluded?: true | undefined;
-  /** In a dry run of an archive, the number of the znode's children that the traversal has not visited. */
+  /** In a dry run of an archive or a selection, the number of the znode's children that were not visited. */
   unvisitedChildren?: number | undefined;
   /** The sequence counter that the znode must reach before it gets the ACL. */
   readonly counter?: number | undefined;

@@ -45,6 +45,8 @@ export interface ExecuteWritePlanOptions {
   readonly selection?: ReviewSelection | undefined;
   /** Whether the job's plan fits in one transaction. */
   readonly isAtomic?: boolean;
+  /** See `WritePlannerOptions.isSelection`. */
+  readonly isSelection?: boolean;
   /** Set if the pairs lack the znodes that the job's plan has found identical. */
   readonly differences?: PlannedDifferences | undefined;
   /** Set if the writes delete the source of a move. */
@@ -156,6 +158,7 @@ async function createPlanner(
       widening: options.widening,
       juteMaxBuffer: endpoint.juteMaxBuffer,
       dryRun: run.options.dryRun,
+      isSelection: options.isSelection,
       before,
       tools: run.deps.tools,
       log: run.log,

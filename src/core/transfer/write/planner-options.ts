@@ -33,6 +33,8 @@ export interface WritePlannerOptions {
   readonly widening?: WideningGuard | undefined;
   readonly juteMaxBuffer: number;
   readonly dryRun: boolean;
+  /** Whether the job visits only selected znodes, so that one to delete may have children that it never sees. */
+  readonly isSelection?: boolean | undefined;
   readonly before: UndoBeforeImageStore | null;
   readonly tools: TransferPlatformUtils;
   readonly log: JobResumeLog;

@@ -252,6 +252,7 @@ export class TransferWritePlanner {
     }
     if (!this.#options.dryRun) out.images.push(...this.#imagesFor(path, act, now));
     const isLost = isSkippedEntry(b) || (now.aclMasked && note.warnings?.includes('hiddenAcl') !== true);
+    const mayMissChildren = isFromArchive || this.#options.isSelection === true;
     this.#stack.push({
       relative,
       act: 'remove',
@@ -260,7 +261,7 @@ export class TransferWritePlanner {
       before: { ...now, data: null },
       second: false,
       blocked: false,
-      unvisitedChildren: isFromArchive && this.#options.dryRun ? now.stat?.numChildren : undefined,
+      unvisitedChildren: mayMissChildren && this.#options.dryRun ? now.stat?.numChildren : undefined,
       note: addReportWarnings(note, isLost ? ['notUndoable'] : []),
     });
   }
