@@ -87,6 +87,27 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     expect(readFileSync(file).equals(before)).toBe(true);
   });
 
+  test('keeps a sequence counter from the footer, if the copy would leave it lower', async () => {
+    const { other } = suite;
+    await other.create('/counted-a/jobs', '', { makepath: true });
+    for (const name of ['first', 'second']) await other.create(`/counted-a/jobs/${name}`);
+    await other.create('/counted-b');
+    const { page } = await suite.open();
+
+    await clickTreeRowMenuItem(page, '/counted-a', 'Compare with…');
+    await page.getByRole('dialog').getByRole('combobox', { name: 'Path' }).fill('/counted-b');
+    await page.getByRole('dialog').getByRole('button', { name: 'Compare', exact: true }).click();
+    await chooseCopyTarget(page, '/counted-b');
+    await toggleReviewRow(page, 'jobs/first');
+    await page.getByText('is lower in the target').waitFor();
+    await page.getByRole('button', { name: 'Keep all counters' }).click();
+    await page.getByText('Advancing 1 sequence counter').waitFor();
+    await page.getByRole('button', { name: /^Copy 2 znodes/ }).click();
+
+    await waitForJobAndOpenDetail(page, 'Copy');
+    expect(await other.create('/counted-b/jobs/n-', '', { sequence: true })).toBe('/counted-b/jobs/n-0000000002');
+  });
+
   test('copies three differences from staging to production while showing both, and undoes that in Activity', async () => {
     const { other } = suite;
     const trees = {

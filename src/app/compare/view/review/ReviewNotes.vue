@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { HAZARD_KINDS } from '#core/model/hazards.ts';
 import { isUncomparedKind, type JobWarning } from '#core/model/job-warnings.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
+import { splitLowerCounters } from '#core/model/sequence-counters.ts';
 import { describeWriteHeap, WriteHeapEstimate } from '#core/model/write-heap.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
 import JobCounterNotes from '#app/jobs/view/JobCounterNotes.vue';
@@ -67,6 +68,11 @@ const showsCounters = computed(() => {
     (work.kind === 'move' && unknown > 0)
   );
 });
+const canKeepMoreCounters = computed(() => {
+  const { work, job } = preview;
+  if (work.keepCounters === true || job.counters === undefined || needsCounterChoice.value) return false;
+  return splitLowerCounters(job.counters).lost.count > 0;
+});
 
 function acceptEditedFile(): void {
   const { work } = preview;
@@ -114,4 +120,9 @@ function acceptEditedFile(): void {
   <NoticeBar v-if="heapWarning" severity="warning" :text="translateBackend(heapWarning)" />
   <HistorySpaceWarning :bytes="preview.job.undoBytes ?? 0" />
   <JobCounterNotes v-if="showsCounters" :job="preview.job" />
+  <div v-if="canKeepMoreCounters">
+    <Button size="small" @click="emit('change', { ...preview.work, keepCounters: true })">{{
+      t('jobReview.keepAllCounters')
+    }}</Button>
+  </div>
 </template>

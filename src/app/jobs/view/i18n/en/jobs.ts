@@ -76,10 +76,10 @@ export const jobsMessages = {
   counters: {
     example: '{path} (source {source}, target {target})',
     behind:
-      'The sequence {n|counter of {n} znode is|counters of {n} znodes are} lower in the target: {paths}. This matters only if an application creates sequential znodes there. Their numbers would repeat. To prevent this, select “Require all counters, without a limit” in Options.',
+      'The sequence {n|counter of {n} znode is|counters of {n} znodes are} lower in the target: {paths}. This matters only if an application creates sequential znodes there. Their numbers would repeat.',
     clickhouse: 'ClickHouse loses inserts without an error if its sequence numbers repeat.',
     notKept:
-      'The sequence {n|counter of {n} znode is|counters of {n} znodes are} not kept: {paths}. New sequential znodes there would repeat earlier numbers. A move keeps counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it. To keep more, select “Require all counters, without a limit” in Options.',
+      'The sequence {n|counter of {n} znode is|counters of {n} znodes are} not kept: {paths}. New sequential znodes there would repeat earlier numbers. A move keeps counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it.',
     lower: 'New sequential znodes below {paths} would repeat earlier numbers',
     notRestored:
       'The sequence {n|counter of {n} znode was|counters of {n} znodes were} not restored: {paths}. New sequential znodes there would repeat earlier numbers. An undo restores counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it. After a deletion, it skips znodes without sequential children.',
