@@ -8,6 +8,7 @@ import { click, fill, waitFor, waitForText } from './support/controls.ts';
 import {
   checkRows,
   createSides,
+  findRow,
   listNames,
   listRows,
   listSelected,
@@ -108,6 +109,15 @@ describe.each(Object.entries(WAYS))('%s', (_, select) => {
 
 test('a review preselects the settings beside a marked one, and no marked one', async () => {
   await applyAndExpectMarksKept((await openCopy(ZNODES, setup)).read);
+});
+
+test('a cleared znode warns of a marked setting only if its checkbox would change that', async () => {
+  await openCopy({ app: ZNODES['shop/properties']!, xml: ZNODES['shop/xml']! }, setup);
+  await checkRows('app');
+  await waitForPlan();
+  expect(listSelected()).toEqual([]);
+  expect(findRow('app').text()).not.toContain('marked setting');
+  expect(findRow('xml').text()).toContain('If selected: affects a marked setting');
 });
 
 test('Select all is no consent, even if it finds only one row', async () => {

@@ -124,12 +124,19 @@ function describePartEffect(row: CompareRow, { list, source }: EffectContext): R
   return { text: t(`jobReview.effects.${row.kind === 'other' ? 'acl' : 'copyPart'}`), tone: '' };
 }
 
+/** The checkbox of a znode with parts leaves out those that are marked. */
+const omitMarkWarning = (row: ReviewRow): ReviewRow => ({
+  ...row,
+  warnings: row.warnings?.filter((kind) => kind !== 'changesMarked') ?? [],
+});
+
 /** Says what applying the selection does to a row. */
 export function describeRowEffect(row: CompareRow, context: EffectContext): RowEffect {
   if (row.kind !== 'znode') return describePartEffect(row, context);
 
-  const { list, source, planned, hasChanged } = context;
+  const { list, source, hasChanged } = context;
   const leaves = list.selected.value.get(row.path);
+  const planned = leaves === undefined && row.parts.length > 0 ? omitMarkWarning(context.planned) : context.planned;
   const settings = leaves?.some(({ kind }) => kind === 'formatting')
     ? []
     : (leaves ?? []).flatMap((each) => each.setting ?? []);
