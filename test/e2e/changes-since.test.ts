@@ -125,6 +125,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     const sinceMs = await markTime();
     await suite.other.set('/stats/early', 'b');
     await suite.other.create('/stats/extra');
+    await suite.other.create('/stats/rewritten');
+    await suite.other.set('/stats/rewritten', 'b');
     await suite.other.delete('/stats/quiet');
     const { page, app } = await suite.open(undefined, { environment: 'production' });
 
@@ -133,11 +135,16 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await page.getByRole('button', { name: 'Changes since…' }).waitFor();
     await captureScreenshot(page, 'changes-history-tab');
     await page.getByRole('button', { name: 'Changes since…' }).click();
-    await getView(page).getByText('This reads the stats of 7 znodes').waitFor();
+    await getView(page).getByText('This reads the stats of 8 znodes').waitFor();
     await captureScreenshot(page, 'changes-cost');
     await getView(page).getByRole('button', { name: 'Show changes' }).click();
     await enterTime(page, sinceMs);
-    const expected = [/stats\s+Children may have been deleted/, /early\s+Value changed/, /extra\s+Created/];
+    const expected = [
+      /stats\s+Children may have been deleted/,
+      /early\s+Value changed/,
+      /extra\s+Created\s+\d/,
+      /rewritten\s+Created · Value changed/,
+    ];
     await ui.retryUntilPasses(async () =>
       expect(await readRows(page, 'Changed znodes')).toEqual(expected.map((row) => expect.stringMatching(row))),
     );
@@ -147,7 +154,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
 
     await getView(page).getByRole('button', { name: 'Keep history…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Keep history of /stats' });
-    await dialog.getByText('Each run reads 7 znodes').waitFor();
+    await dialog.getByText('Each run reads 8 znodes').waitFor();
     const archive = createTemporaryDirectory();
     await dialog.getByRole('textbox', { name: 'Archive folder' }).fill(archive);
     await captureScreenshotVariants(app, page, 'keep-history');
@@ -166,6 +173,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await getView(page)
       .getByRole('button', { name: /^Compare with \d/ })
       .click();
+    await getView(page).getByText('from the ensemble. It also loads a file').waitFor();
     await getView(page).getByRole('button', { name: 'Show changes' }).click();
     await getView(page)
       .getByText(/^Compared with the backup of/)
@@ -353,21 +361,29 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     );
   });
 
-  test('a snapshot or an export that lacks an unreadable znode is skipped', async () => {
-    await createConfig('/partial');
-    await suite.other.setAcl('/partial/locked', [{ ...OPEN, perms: 16 }]);
-    const app = await startWebApp(suite.server.connectString);
-    onTestFinished(() => app.stop());
+  test.each(['snapshot', 'backup'])('a %s that lacks an unreadable znode answers for the others', async (kind) => {
+    const root = `/partial-${kind}`;
+    await createConfig(root);
+    await suite.other.create(`${root}/vault`, 'secret', { acl: [{ ...OPEN, perms: 16 }] });
+    const { page, app } = await suite.open();
     const api = await app.api();
-    await takeSnapshot(api, '/partial');
-    await backUp(api, { kind: 'export', subtree: '/partial' });
+    await (kind === 'snapshot' ? takeSnapshot(api, root) : backUp(api, { kind: 'export', subtree: root }));
+    const sinceMs = await markTime();
+    await suite.other.setAcl(`${root}/vault`, [OPEN]);
+    await suite.other.set(`${root}/flag`, 'off');
 
-    const { connectionId } = await getConnection(api);
-    const choice = await api.call('history.findEvidence', {
-      connectionId,
-      path: '/partial',
-      sinceMs: await markTime(),
-    });
-    expect(choice).toMatchObject({ evidence: null, skipped: [{ kind: 'partial' }, { kind: 'partial' }] });
+    await ui.clickTreeRowMenuItem(page, root, 'Changes since…');
+    await enterTime(page, sinceMs);
+    await getDifferenceRow(page, 'vault').getByText('Not compared').waitFor();
+    await getView(page).getByRole('alert').getByText(`: ${root}.`).waitFor();
+    await page.getByRole('checkbox', { name: 'Select all differences' }).click();
+    await getView(page).getByRole('button', { name: 'Restore 1 znode', exact: true }).click();
+    await ui.retryUntilPasses(async () => expect(await readText(`${root}/flag`)).toBe('on'));
+    expect(await readText(`${root}/vault`)).toBe('secret');
+
+    await ui.navigateToNode(page, `${root}/vault`);
+    await ui.runPaletteCommand(page, 'Changes since');
+    await enterTime(page, sinceMs);
+    await getView(page).getByText(`Skipped the ${kind}, because it is incomplete.`).waitFor();
   });
 });

@@ -21,6 +21,8 @@ const EvidenceSchema = v.object({
   /** What must be loaded: the size of the snapshot or export, and the number of transactions after it. */
   bytes: CountSchema,
   transactions: CountSchema,
+  /** Whether the login could not read some znodes at that time. A comparison lists those as not compared. */
+  lacksUnreadable: v.optional(v.boolean()),
 });
 export type Evidence = v.InferOutput<typeof EvidenceSchema>;
 

@@ -1,6 +1,5 @@
 /** Offers the exports or AdminServer snapshots of an archive as evidence. The data-dir feature offers its logs. */
 
-import type { SkippedEvidence } from '#app/history/contract/evidence.ts';
 import type { EvidenceOffer, EvidenceQuery } from '#app/history/service/evidence-source.ts';
 import { getErrorText, toTextFields } from '#core/base/keyed-message.ts';
 import { isPointReached } from '#core/filter/parse-time.ts';
@@ -52,19 +51,17 @@ async function findPoint(archive: string, query: EvidenceQuery): Promise<Evidenc
   if (problem !== null) return { found: [], skipped: [{ kind: problem, origin }] };
 
   const earlier = points.filter(({ timeMs }) => isPointReached(timeMs, sinceMs));
-  const point = earlier.findLast(({ unreadable }) => unreadable === 0);
-  const skipped: SkippedEvidence[] = point === earlier.at(-1) ? [] : [{ kind: 'partial', origin }];
-  const laterTimesMs = points
-    .filter((each) => each.unreadable === 0 && !earlier.includes(each))
-    .map(({ timeMs }) => timeMs);
-  if (point === undefined) return { found: [], skipped, laterTimesMs };
+  const point = earlier.at(-1);
+  const laterTimesMs = points.filter((each) => !earlier.includes(each)).map(({ timeMs }) => timeMs);
+  if (point === undefined) return { found: [], skipped: [], laterTimesMs };
 
   const { timeMs: atMs, confirmedMs, contentBytes: bytes } = point;
+  const lacksUnreadable = point.unreadable > 0;
   const below = toAbsolutePath(connection.client.chroot || '/', path.slice(1)).slice(1);
   const side = { file: archive, below, zxid: await findZxid(archive, atMs, query) };
   return {
-    found: [{ kind: 'point', origin, atMs, confirmedMs, ...side, bytes, transactions: 0 }],
-    skipped,
+    found: [{ kind: 'point', origin, atMs, confirmedMs, ...side, bytes, transactions: 0, lacksUnreadable }],
+    skipped: [],
     laterTimesMs,
   };
 }

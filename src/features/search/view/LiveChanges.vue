@@ -31,10 +31,12 @@ void scanLiveChanges(walk, path, sinceMs).then((found) => (rows.value = found));
 onBeforeUnmount(() => walk.stop());
 
 function describe({ change, stat, mayHaveLostChildren }: LiveChangeRow): string {
-  if (change === 'created')
-    return t(stat.ephemeralOwner === 0n ? 'changesSince.kinds.create' : 'changesSince.live.ephemeral');
+  const created = t(stat.ephemeralOwner === 0n ? 'changesSince.kinds.create' : 'changesSince.live.ephemeral');
+  // The time and the author are those of the last write, which need not be the creation.
+  const isModified = change === 'created' ? stat.version > 0 : change === 'modified';
   return [
-    ...(change === 'modified' ? [t('changesSince.kinds.setData')] : []),
+    ...(change === 'created' ? [created] : []),
+    ...(isModified ? [t('changesSince.kinds.setData')] : []),
     ...(mayHaveLostChildren ? [t('changesSince.live.lostChildren')] : []),
   ].join(' · ');
 }

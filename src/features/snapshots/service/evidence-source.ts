@@ -22,7 +22,7 @@ export const createSnapshotEvidenceSource = (service: Pick<SnapshotService, 'lis
       const origin = { kind: 'snapshot', ...(name !== '' && { name }) } as const;
       const cost = { bytes: content.bytes, transactions: 0 };
 
-      if (ownIds.has(id) && content.unreadable === 0 && content.mayBeOutdated !== true)
+      if (ownIds.has(id) && content.mayBeOutdated !== true)
         usable.push({
           kind: 'point',
           origin,
@@ -30,6 +30,7 @@ export const createSnapshotEvidenceSource = (service: Pick<SnapshotService, 'lis
           confirmedMs: atMs,
           file,
           below: toRelativePath(root, path),
+          lacksUnreadable: content.unreadable > 0,
           ...cost,
         });
       // The list begins with the newest snapshot, and those before a usable one do not matter.

@@ -14,6 +14,7 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { toAbsolutePath } from '#core/model/relative-path.ts';
 import type { ComparisonSide } from '../compare-sides.ts';
 import CompareResult from '../CompareResult.vue';
 import { listChangeAuthors, type ChangeAuthors } from '../stores/changes.ts';
@@ -28,7 +29,7 @@ const { connectionId, path, sinceMs, evidence } = defineProps<{
   sinceMs: number;
   evidence: Evidence;
 }>();
-const emit = defineEmits<{ unusable: [kind: 'absent' | 'failed'] }>();
+const emit = defineEmits<{ unusable: [kind: 'absent' | 'partial' | 'failed'] }>();
 const { t, count } = useText();
 const jobs = useJobsStore();
 const { job, spec, draft, resultKey, isRunning, isOutdated, failure, run } = useComparison(connectionId, undefined);
@@ -87,9 +88,15 @@ watch(
   },
 );
 
+/** A comparison names its znodes from its own root. */
+const warnings = computed(() =>
+  job.value?.warnings?.map((each) => ({ ...each, paths: each.paths.map((own) => toAbsolutePath(path, own.slice(1))) })),
+);
+
 const problem = computed(() => failure.value ?? job.value?.failure ?? null);
 watch(problem, (now) => {
-  if (now?.code === 'NoNode' || now?.code === 'NotInFile') emit('unusable', 'absent');
+  if (now?.code === 'NoNode' || now?.code === 'NotInFile')
+    emit('unusable', evidence.lacksUnreadable ? 'partial' : 'absent');
 });
 
 function cancel(): void {
@@ -118,7 +125,7 @@ onBeforeUnmount(() => void starting.then(cancel));
     <template v-if="!isRunning">
       <NoticeBar v-if="job.state !== 'done'" class="note" severity="warning" :text="t('compare.partial')" />
       <JobConsistencyNotes v-if="job.changed > 0" class="note" :job="job" />
-      <JobWarnings class="note" :warnings="job.warnings" />
+      <JobWarnings class="note" :warnings="warnings" />
     </template>
     <ErrorNote v-if="authorsFailure" class="note" :failure="authorsFailure" :title="t('changesSince.authorsFailed')" />
     <CompareResult

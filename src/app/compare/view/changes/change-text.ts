@@ -33,17 +33,17 @@ export const describeSkipped = ({ kind, origin, detail = '', detailKeyed }: Skip
     detail: translateBackend(detailKeyed ?? detail),
   });
 
-function describeLoad({ bytes, transactions }: Evidence): string {
+function describeLoad({ bytes, transactions }: Evidence, scan: string): string {
   const size = format.bytes(bytes);
   return transactions === 0
-    ? t('changesSince.cost.file', { size })
-    : count('changesSince.cost.logs', transactions, { size });
+    ? t('changesSince.cost.file', { scan, size })
+    : count('changesSince.cost.logs', transactions, { scan, size });
 }
 
 export function describeCost({ evidence, nodes }: ChangesPlan): string {
   const reads = evidence === null ? 'stats' : 'values';
   const scan = nodes === null ? t(`changesSince.cost.${reads}OfAll`) : count(`changesSince.cost.${reads}`, nodes);
-  return evidence === null ? scan : [scan, describeLoad(evidence)].join(t('common.sentences'));
+  return evidence === null ? scan : describeLoad(evidence, scan);
 }
 
 /** Leaves out today's date. */
