@@ -87,25 +87,43 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     expect(readFileSync(file).equals(before)).toBe(true);
   });
 
+  async function compareForCopy(from: string, to: string): Promise<Page> {
+    const { page } = await suite.open();
+    await clickTreeRowMenuItem(page, from, 'Compare with…');
+    await page.getByRole('dialog').getByRole('combobox', { name: 'Path' }).fill(to);
+    await page.getByRole('dialog').getByRole('button', { name: 'Compare', exact: true }).click();
+    await chooseCopyTarget(page, to);
+    return page;
+  }
+
+  test('skips a deletion that an ephemeral child prevents, and writes the other rows', async () => {
+    const { other } = suite;
+    const values = { 'a/flag': 'on', 'b/flag': 'off', 'b/old/child': 'x', 'b/service': '' };
+    for (const [path, value] of Object.entries(values)) await other.create(`/busy-${path}`, value, { makepath: true });
+    await other.create('/busy-b/service/instance', '', { ephemeral: true });
+    const page = await compareForCopy('/busy-a', '/busy-b');
+
+    await page.getByRole('checkbox', { name: 'Select all differences' }).click();
+    await page.getByText('1 selected znode is skipped: /busy-b/service').waitFor();
+    await page.getByRole('button', { name: 'Copy 1 znode and delete 2 znodes' }).click();
+    await retryUntilPasses(async () => expect(await other.children('/busy-b')).toEqual(['flag', 'service']));
+    expect(await readValue('/busy-b/flag')).toBe('on');
+  });
+
   test('keeps a sequence counter from the footer, if the copy would leave it lower', async () => {
     const { other } = suite;
-    await other.create('/counted-a/jobs', '', { makepath: true });
-    for (const name of ['first', 'second']) await other.create(`/counted-a/jobs/${name}`);
+    await other.create('/counted-a/jobs/first', '', { makepath: true });
     await other.create('/counted-b');
-    const { page } = await suite.open();
+    const page = await compareForCopy('/counted-a', '/counted-b');
 
-    await clickTreeRowMenuItem(page, '/counted-a', 'Compare with…');
-    await page.getByRole('dialog').getByRole('combobox', { name: 'Path' }).fill('/counted-b');
-    await page.getByRole('dialog').getByRole('button', { name: 'Compare', exact: true }).click();
-    await chooseCopyTarget(page, '/counted-b');
-    await toggleReviewRow(page, 'jobs/first');
+    for (const path of ['jobs', 'jobs/first']) await toggleReviewRow(page, path);
     await page.getByText('is lower in the target').waitFor();
     await page.getByRole('button', { name: 'Keep all counters' }).click();
     await page.getByText('Advancing 1 sequence counter').waitFor();
-    await page.getByRole('button', { name: /^Copy 2 znodes/ }).click();
+    await page.getByRole('button', { name: 'Copy 1 znode' }).click();
 
     await waitForJobAndOpenDetail(page, 'Copy');
-    expect(await other.create('/counted-b/jobs/n-', '', { sequence: true })).toBe('/counted-b/jobs/n-0000000002');
+    expect(await other.create('/counted-b/jobs/n-', '', { sequence: true })).toBe('/counted-b/jobs/n-0000000001');
   });
 
   test('copies three differences from staging to production while showing both, and undoes that in Activity', async () => {
