@@ -187,7 +187,7 @@ zk.delete('/orders/hosts/web2')`);
     await clickTreeRowMenuItem(page, '/orders', 'Rename');
     await page.locator('.name-field input:focus').fill('renamed');
     await page.keyboard.press('Enter');
-    await dialog.getByText('One transaction cannot hold').waitFor();
+    await dialog.getByText('cannot be renamed in one transaction').waitFor();
     await captureScreenshotVariants(app, page, 'counters-table-rename');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
 

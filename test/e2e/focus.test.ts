@@ -227,7 +227,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     await link.heal();
     await page.getByRole('button', { name: 'Review…' }).click();
     const dialog = page.getByRole('dialog');
-    await dialog.getByText('One transaction cannot hold').waitFor();
+    await dialog.getByText('cannot be renamed in one transaction').waitFor();
     await suite.other.run("zk.create('/late-job/c')");
     await type(page, '\n');
     await dialog.getByText('/c already exists').waitFor();
@@ -241,7 +241,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     const review = page.getByRole('button', { name: 'Move 502 znodes' });
     async function openRename(): Promise<void> {
       await clickTreeRowMenuItem(page, '/a', 'Rename…');
-      await dialog.getByText('One transaction cannot hold').waitFor();
+      await dialog.getByText('cannot be renamed in one transaction').waitFor();
     }
     await openRename();
     await type(page, 'b\n');
@@ -256,7 +256,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     await type(page, 'c\n');
     await review.waitFor();
     await page.getByRole('button', { name: 'Back', exact: true }).click();
-    await dialog.getByText('One transaction cannot hold').waitFor();
+    await dialog.getByText('cannot be renamed in one transaction').waitFor();
     await type(page, 'b\n');
     await dialog.getByText('/b already exists').waitFor();
 
