@@ -81,7 +81,8 @@ export function findRestToUndo(entry: ActivityEntry, entries: readonly ActivityE
   if (!isIncomplete || operations.some(({ state }) => state === 'undone')) return undefined;
 
   const original = entries.find((each) => each.operations.some(({ operationId }) => operationId === originalId));
-  return original && findOperationToUndo(original);
+  // The original may still be listed as running, from the time of this undo.
+  return original?.operations.find(({ state }) => state !== 'undone');
 }
 
 /** Running and interrupted jobs stay when the history is cleared. */
