@@ -47,7 +47,11 @@ const notices: Plugin = {
   generateBundle() {
     const emit = (fileName: string, texts: string[]): string =>
       this.emitFile({ type: 'asset', fileName, source: texts.join('\n\n') });
-    emit('licences-monaco-editor.txt', [readPackageFile('monaco-editor/ThirdPartyNotices.txt'), readDomPurifyNotice()]);
+    emit('licences-monaco-editor.txt', [
+      readPackageFile('monaco-editor/ThirdPartyNotices.txt'),
+      readDomPurifyNotice(),
+      `%% @vscode/diff\n${readPackageFile('@vscode/diff/LICENSE')}`,
+    ]);
     emit('licences-fonts.txt', [
       readPackageFile('@fontsource-variable/inter/LICENSE'),
       readPackageFile('@fontsource-variable/jetbrains-mono/LICENSE'),

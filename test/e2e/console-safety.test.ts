@@ -35,10 +35,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writ
   const zkCliScript = (root: string): string =>
     `create ${root} ${PATTERN}\ncreate ${root}/a it's\ncreate ${root}/b x\ncreate ${root}/c don't\n`;
 
-  test('a zkCli script causes warnings by default, which do not affect its output or exit code', async () => {
+  test('by default, a zkCli script warns about a backslash, and stops where a quote would join lines', async () => {
     const { code, out, err } = await runBash('zk', zkCliScript('/d').replace(PATTERN, String.raw`C:\\dir`));
-    expect([code, out]).toEqual([0, 'Created /d\nCreated /d/a\n']);
-    expect(err).toMatch(/^Warning: line 1: .*--zkcli.*\nWarning: line 2: .*3 lines.*--zkcli.*\n$/);
+    expect([code, out]).toEqual([2, 'Created /d\n']);
+    expect(err).toMatch(/^Warning: line 1: .*--zkcli.*\n.*line 2: .*3 lines/);
     expect(await readValue('/d')).toBe(String.raw`C:\dir`);
   });
 

@@ -8,6 +8,7 @@ import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp } from './support/app.ts';
 import { captureScreenshotVariants, closeAppPages, openAppPage } from './support/browser.ts';
+import { waitUntilConnected } from './support/workbench.ts';
 
 describeWithPrerequisites(['chromium', 'kazoo'], 'the dialog for a new local ensemble', () => {
   test('refuses a name that is in use, and loads the chosen document of a seed', async () => {
@@ -20,6 +21,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the dialog for a new local ens
     });
     const api = await app.api();
     const { page } = await openAppPage(app.url);
+    await waitUntilConnected(page);
     await page.getByRole('button', { name: 'Start page' }).click();
     await page.getByRole('button', { name: 'New local ensemble…' }).click();
 

@@ -45,8 +45,9 @@ async function run(rig: ProductionRig, command: string, ...rest: string[]) {
   const code = await cli.ended;
   const output = cli.out() + cli.err();
   const description = `${args.join(' ')}\n${output.slice(-600)}\n`;
-  // Findings and differences give 1. A plan that would lose the quorum is refused with 3.
-  expect.soft(code, description).toBeOneOf(command.startsWith('cluster remove') ? [3] : [0, 1]);
+  // Findings and differences give 1. A plan that would lose the quorum is refused with 3, and a backup
+  // without password hashes is incomplete.
+  expect.soft(code, description).toBeOneOf(/^(cluster remove|backup run CHROOT)/.test(command) ? [3] : [0, 1]);
   return {
     code,
     description,

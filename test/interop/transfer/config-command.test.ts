@@ -43,7 +43,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the command line', 
     await create({ 'users[1]/key': 'top-secret' }, PRIVATE);
     const { code } = await run([...importYaml('users: [{ key: top-secret }]'), '--trim-lists']);
     const holders = Object.entries(await readValues()).flatMap(([path, data]) => (data === 'top-secret' ? path : []));
-    expect([code, holders]).toEqual([1, [expect.stringContaining('users[1]/key')]]);
+    expect([code, holders]).toEqual([2, [expect.stringContaining('users[1]/key')]]);
   });
 
   test('with --yes, says that a key may be wrong and prints the undo command, or refuses with --strict', async () => {

@@ -120,12 +120,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
       expect([(await runAtTerminal(command, 'y')).code, await readAcl('p/x/y/a')]).toEqual([0, OPEN_ACL_TEXT]);
     });
 
-    test('needs no option below a readable parent, or to overwrite a private znode', async () => {
+    test.each([
+      ['needs no option below an open parent', OPEN_ACL_TEXT, 0, OPEN_ACL_TEXT],
+      ['creates nothing below a parent that everyone can only read', READABLE, 2, undefined],
+    ])('%s, and keeps the ACL of a private znode', async (_title, parentAcl, code, newAcl) => {
       await create({ s: '', 's/a': 'new', 's/b': 'new' });
-      await create({ p: '' }, READABLE);
+      await create({ p: '' }, parentAcl);
       await create({ 'p/b': 'old' }, PRIVATE);
-      const { code } = await run(['copy', ...sides(), ...OVERWRITE, '--no-acl']);
-      expect([code, await readAcl('p/a'), await readAcl('p/b')]).toEqual([0, OPEN_ACL_TEXT, PRIVATE]);
+      const result = await run(['copy', ...sides(), ...OVERWRITE, '--no-acl']);
+      expect([result.code, await readAcl('p/a'), await readAcl('p/b')]).toEqual([code, newAcl, PRIVATE]);
     });
   });
 

@@ -28,8 +28,8 @@ import { listTreePaths } from './server.ts';
 /** These lists are stated here, so that a change in src cannot widen them unnoticed. */
 const CALLS = `acl.read app.info cluster.status cluster.watch connections.close connections.list connections.open
   connections.reopen feed.history lenses.explain lenses.find lenses.listSecretPatterns lenses.read
-  lenses.readRevisions lenses.readSample node.read node.stat node.summaries overview.detectUsages profiles.list search.run settings.get
-  subscriptions.end subscriptions.readAhead tree.children tree.stats watches.add watches.list watches.remove
+  lenses.readRevisions lenses.readSample node.read node.stat node.summaries overview.detectUsages profiles.list
+  search.listChanges search.run settings.get subscriptions.end subscriptions.readAhead tree.children tree.stats watches.add watches.list watches.remove
   window.setClosedConnections`.split(/\s+/);
 const EVENTS = `cluster.changed connections.changed connections.closed feed.entries lenses.progress profiles.changed
   search.progress settings.changed subscriptions.invalidated subscriptions.outdated subscriptions.polling
@@ -89,6 +89,7 @@ test('of all calls, a viewer gets only the listed ones, and none on a connection
     kind: 'data',
     watchId: 'w',
     afterSeq: 0,
+    sinceMs: 0,
     on: true,
     id: 'i',
     isLikely: true,

@@ -204,8 +204,9 @@ test('a clock that jumps ahead of the server does not make the retention remove 
 test('the restore of an incomplete export names the time of the last complete one', async () => {
   const example = MANUAL_CODE_BLOCKS.find(({ page }) => page === 'docs/reference/export-format.md')!.text;
   for (const unreadable of [0, 1]) {
+    const bytes = Buffer.from(example.replace('"unreadable":0', `"unreadable":${unreadable}`));
     const capture = (target: CaptureTarget) =>
-      target.addExport('jsonl', async (write) => (await write(Buffer.from(example)), { znodes: 3, unreadable }));
+      target.addExport('jsonl', async (write) => (await write(bytes), { znodes: 3, unreadable }));
     const close = async () => undefined;
     await source.backUp({ source: { kind: 'export', label: 'zk', intervalMs: 0, minIntervalMs: 0, capture, close } });
   }
