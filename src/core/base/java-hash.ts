@@ -39,15 +39,15 @@ export function sortInJavaHashOrder<T>(items: readonly T[], hashOf: (item: T) =>
 }
 
 /**
- * Returns the iteration order of a Java HashSet that was cloned and then extended with `added`. Java chooses the number
- * of buckets of a clone from its number of items. So a small clone has fewer buckets than the original set, and can
- * have a different order.
+ * Returns the iteration order of a Java HashSet that was cloned and then extended with `added`. Java 25 chooses the
+ * number of buckets of a clone from its number of items. So a small clone has fewer buckets than the original set, and
+ * can have a different order.
  *
  * @param cloned The items of the original set, in insertion order.
  */
 export function sortLikeClonedHashSet(cloned: readonly string[], added: readonly string[] = []): string[] {
   let capacity = 1;
-  while (capacity < Math.floor(cloned.length / LOAD_FACTOR + 1)) capacity *= 2;
+  while (capacity < Math.ceil(cloned.length / LOAD_FACTOR)) capacity *= 2;
   const original = sortInJavaHashOrder(cloned, javaStringHashCode, computeHashMapCapacity(cloned.length));
   return sortInJavaHashOrder(
     [...original, ...added],

@@ -82,7 +82,7 @@ export function spawnApp(session: DesktopSession, options: DesktopLaunchOptions)
 /** Attaches to the page of an app that was started with `--remote-debugging-port`. */
 export function attachToWindow(port: number): Promise<Page> {
   return retryUntilPasses(async () => {
-    // Without noDefaults, Playwright would emulate a light theme, and would intercept downloads.
+    // Without noDefaults, Playwright would emulate focus and a light theme, and would intercept downloads.
     const browser = await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { noDefaults: true });
     const page = await retryUntilPasses(() => {
       const match = browser.contexts()[0]?.pages()[0];
@@ -92,9 +92,6 @@ export function attachToWindow(port: number): Promise<Page> {
     // Playwright dismisses dialogs automatically unless a listener is registered. The app's main process must handle
     // beforeunload dialogs instead.
     page.on('dialog', () => undefined);
-    // Playwright always emulates focus, which would keep the app from sending notifications.
-    const devtools = await page.context().newCDPSession(page);
-    for (const enabled of [true, false]) await devtools.send('Emulation.setFocusEmulationEnabled', { enabled });
     return page;
   }, 90_000);
 }
