@@ -309,8 +309,20 @@ class History {
     this.#tree = new Map([...tree].sort(([a], [b]) => (a < b ? -1 : 1)));
     this.trace.push(step, `  ${formatTree(this.#tree).replaceAll(this.#root, '')}`);
 
-    for (const [path, { value, czxid }] of tree)
-      this.#holders.set(value, (this.#holders.get(value) ?? new Map<string, bigint>()).set(path, czxid));
+    for (const [path, znode] of tree) this.#recordHolder(path, znode);
+  }
+
+  /** A znode that an undo recreates with a value still stands for the older values which that one had replaced. */
+  #recordHolder(path: string, { value, czxid }: Znode): void {
+    const holders = this.#holders.get(value) ?? new Map<string, bigint>();
+    const formerCzxid = holders.get(path);
+    this.#holders.set(value, holders.set(path, czxid));
+    if (formerCzxid === undefined) return;
+
+    for (const [older, olderHolders] of this.#holders) {
+      if (older === value) break;
+      if (olderHolders.get(path) === formerCzxid) olderHolders.set(path, czxid);
+    }
   }
 
   async #readTree(path: string, tree: Map<string, Znode>): Promise<void> {
