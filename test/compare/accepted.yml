@@ -5,3 +5,12 @@
 - scenarios: [deploy/renamed-private-file]
   aspects: [step1.exit, step1.item, 'step1.end.*']
   reason: A plan with a write that a guard would skip is refused whole, with its hazards.
+- scenarios: [deploy/without-credentials]
+  aspects: [step2.exit, step2.item, 'step2.end.*', tree, tree.counter]
+  reason: A plan with a write that the server denies writes nothing, instead of half of the deployment.
+- scenarios: [delete/full-heap]
+  aspects: [step1.end.hazards]
+  reason: A refusal lists its hazards.
+- scenarios: [undo/move-with-lock]
+  aspects: [tree, tree.counter, step4.cost.requests]
+  reason: An undo does not recreate znodes that its job failed to delete. It reads their copies before it removes them.

@@ -38,7 +38,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writ
   test('by default, a zkCli script warns about a backslash, and stops where a quote would join lines', async () => {
     const { code, out, err } = await runBash('zk', zkCliScript('/d').replace(PATTERN, String.raw`C:\\dir`));
     expect([code, out]).toEqual([2, 'Created /d\n']);
-    expect(err).toMatch(/^Warning: line 1: .*--zkcli.*\n.*line 2: .*3 lines/);
+    expect(err).toMatch(/^Warning: line 1: .*--zkcli.*\nLines 2 to 4 were not run.*--zkcli/);
     expect(await readValue('/d')).toBe(String.raw`C:\dir`);
   });
 

@@ -1,6 +1,7 @@
 /** Reads settings with the parsers that applications use, and checks copied settings against them. */
 
-import { execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
@@ -47,7 +48,10 @@ export async function readAsApplications(texts: readonly SettingsText[]): Promis
   const args = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', await resolveClasspath(LIBRARIES), source];
   const toLine = ({ syntax, text }: SettingsText) => `${syntax} ${btoa(Buffer.from(text).toString('latin1'))}\n`;
   const input = texts.map((each) => toLine(each.syntax === 'json' ? { ...each, text: '' } : each)).join('');
-  const lines = execFileSync(java.command, args, { input, encoding: 'utf8', maxBuffer: 400e6 }).split(/\r?\n/);
+  // A synchronous call would let the caller's ZooKeeper sessions expire.
+  const running = promisify(execFile)(java.command, args, { maxBuffer: 400e6 });
+  running.child.stdin?.end(input);
+  const lines = (await running).stdout.split(/\r?\n/);
 
   return texts.map(({ syntax, text }, at) =>
     syntax === 'json'

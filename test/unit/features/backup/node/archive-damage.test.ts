@@ -1,5 +1,6 @@
 /** Damages archives on the disk, and backs up to them and restores from them again. */
 
+import { hash } from 'node:crypto';
 import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
@@ -204,7 +205,8 @@ test('a clock that jumps ahead of the server does not make the retention remove 
 test('the restore of an incomplete export names the time of the last complete one', async () => {
   const example = MANUAL_CODE_BLOCKS.find(({ page }) => page === 'docs/reference/export-format.md')!.text;
   for (const unreadable of [0, 1]) {
-    const bytes = Buffer.from(example.replace('"unreadable":0', `"unreadable":${unreadable}`));
+    const covered = example.replace('"unreadable":0', `"unreadable":${unreadable}`).replace(/\w{64}"}\s*$/, '');
+    const bytes = Buffer.from(`${covered}${hash('sha256', covered)}"}\n`);
     const capture = (target: CaptureTarget) =>
       target.addExport('jsonl', async (write) => (await write(bytes), { znodes: 3, unreadable }));
     const close = async () => undefined;
