@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** The Watch events list in the bottom panel. */
-import { Download, Eraser, ListFilter, Maximize2, Pause, Play } from '@lucide/vue';
-import { computed, onBeforeMount, ref } from 'vue';
+import { Download, Eraser, ListFilter, Maximize2, Pause, Play, TriangleAlert } from '@lucide/vue';
+import { useElementSize } from '@vueuse/core';
+import { computed, onBeforeMount, ref, useTemplateRef } from 'vue';
 import { joinText } from '../../shared/view/i18n/join-text.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useWatchesStore } from './stores/watches.ts';
@@ -40,6 +41,11 @@ const unreported = computed(() => {
   return others.length === 0 ? newest : joinText(newest, count('watches.warnings.more', others.length));
 });
 
+/** In a low panel, the warning would push out events, so it becomes a button. */
+const MIN_HEIGHT_FOR_WARNING_PX = 150;
+const { height } = useElementSize(useTemplateRef<HTMLElement>('panel'));
+const foldsWarning = computed(() => rows.value.length > 1 && height.value < MIN_HEIGHT_FOR_WARNING_PX);
+
 /** Hiding the filters also resets them, so that no invisible filter hides events. */
 function toggleFilters(): void {
   showsFilters.value = !(showsFilters.value || isFiltered.value);
@@ -53,8 +59,16 @@ function undock(): void {
 </script>
 
 <template>
-  <div class="watch-events-panel">
+  <div ref="panel" class="watch-events-panel">
     <PanelActions v-if="isOnScreen">
+      <IconButton
+        v-if="unreported && foldsWarning"
+        class="text-warning"
+        size="small"
+        :icon="TriangleAlert"
+        :label="unreported"
+        @click="undock"
+      />
       <WatchNotificationsButton size="small" />
       <IconButton
         size="small"
@@ -89,7 +103,7 @@ function undock(): void {
     <WatchEventList dense :connection-id="connectionId" :rows="rows">
       <template #empty><EmptyState compact :title="emptyTitle" /></template>
     </WatchEventList>
-    <WatchEventsFooter :list="list" :unreported="unreported" />
+    <WatchEventsFooter :list="list" :unreported="foldsWarning ? '' : unreported" />
   </div>
 </template>
 

@@ -18,7 +18,7 @@ const sessions = useSessionsStore();
 const { recording, failure } = useRecording(connectionId);
 const list = useTemplateRef<{ $el: HTMLElement }>('list');
 
-const inspectorPercent = ref<number>(52);
+const inspectorPercent = ref<number>(62);
 const selected = computed(() => sessions.of(connectionId).selected);
 const selectedAtMs = computed(() => sessions.of(connectionId).selectedAtMs);
 const client = computed(

@@ -75,4 +75,8 @@ defineOptions({ inheritAttrs: false });
 .icon-button:disabled {
   opacity: 0.4;
 }
+
+.icon-button.text-warning {
+  color: var(--warning);
+}
 </style>
