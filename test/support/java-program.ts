@@ -4,6 +4,7 @@
  */
 
 import { spawn } from 'node:child_process';
+import { machine } from 'node:os';
 import { delimiter } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
@@ -28,7 +29,10 @@ export function startJavaProgram(file: string, connectString: string, ...jars: s
   const source = fileURLToPath(new URL(file, import.meta.url));
   // Curator comes last, because the manifests of its jars add Debian's ZooKeeper.
   const classpath = [zookeeper.classpath, ...jars, curator.classpath].join(delimiter);
-  const child = spawn(java.command, [...getFastStartJvmOptions(), '-cp', classpath, source, connectString]);
+  // Only Debian's own Java looks for Debian's native libraries by default.
+  const libraries = `/usr/lib/${machine()}-linux-gnu`;
+  const options = [...getFastStartJvmOptions(), `-Djava.library.path=${libraries}${delimiter}${libraries}/jni`];
+  const child = spawn(java.command, [...options, '-cp', classpath, source, connectString]);
   killChildOnExit(child);
   let log = '';
   child.stderr.on('data', (chunk: Buffer) => (log = (log + chunk.toString()).slice(-4_000)));

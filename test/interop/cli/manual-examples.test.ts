@@ -151,6 +151,13 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
       exitCode: 3,
     }),
   console: (sandbox, block) => rememberSession(sandbox).then(() => runCommands(sandbox, block)),
+  async 'text docs/deploy.md'(sandbox, { text }) {
+    const deploy = (pool: number): string =>
+      `echo 'db.pool: ${pool}' > planned/application.yml; zooscope import planned zk9 /planned --policy overwrite`;
+    await sandbox.run(`mkdir planned; ${deploy(10)}; ${deploy(20)} --save-plan a.plan; cat a.plan`, {
+      says: new RegExp(text.replace('/shop', '/planned').replace(/0x1a, version 3/, '\\w+, version 0')),
+    });
+  },
   properties: (sandbox, { text }) => runZooCfg(sandbox, text),
   'jaas docs/reference/server-tls.md': (sandbox) =>
     runZooCfg(sandbox, MANUAL_CODE_BLOCKS.find(({ text }) => text.includes('quorum.auth.serverRequireSasl'))!.text),
