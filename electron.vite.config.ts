@@ -97,7 +97,8 @@ const lazySourceChunks = Object.entries(lazySources).map(([name, pattern]) => ({
  */
 const lazyRequires: Plugin = {
   name: 'lazy-requires',
-  renderChunk(code) {
+  renderChunk(original) {
+    let code = original;
     for (const [line, name, id] of code.matchAll(/\b(?:let|const|var) ([\w$]+) = require\("([^"]+)"\);$/gm)) {
       if (!id?.includes('/lazy-') && !lazyBuiltins.some((builtin) => id === `node:${builtin}`)) continue;
 

@@ -5,7 +5,7 @@ export const changesSinceMessages = {
   since: 'Since',
   presets: { '10min': '10 minutes', '1h': 'Last hour', yesterday: 'Since yesterday', '7d': '7 days' },
   otherTime: 'Other time',
-  timeExample: 'Since 14:05, 3h, …',
+  timeExample: 'Such as 14:05 or 3h',
   timeProblems: {
     invalid: 'Enter a time such as “14:05”, “yesterday 18:00”, “2026-01-31” or “3h”.',
     future: 'That time is in the future. For a time of day, add “yesterday” or a date.',
