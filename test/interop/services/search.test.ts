@@ -230,6 +230,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'search and bulk edit 
     expect(await listQuotas()).toMatchObject([{ limits: { countHardLimit: 3 }, used: { count: 3 } }]);
   });
 
+  test('find prints its last match if the limit stops it during a later, slow value', async () => {
+    await kazoo.create('/limit', 'needle');
+    await kazoo.create('/limit/slow', 'nedl '.repeat(4_000));
+    await kazoo.create('/limit/a', 'needle');
+    const file = join(home, 'limit.jsonl');
+    await runCli('export', group.connectString, '/limit', '-o', file);
+
+    const found = await runCli('find', '--file', file, '/', '--regex', '[a-z]{6}|[a-z ]{900}\\d', '--limit', '2');
+    expect([found.code, found.out]).toEqual([0, '/\n/a\n']);
+  });
+
   test('find prints one path per line, and its exit code says whether it could read everything', async () => {
     const { connectString } = group;
     expect(

@@ -196,10 +196,11 @@ async function scanAndPrint(
       if (counts.found <= task.limit) lines.push(formatSearchHit(hit, json));
       if (counts.found >= task.limit) control.cancel();
     };
+    // The limit or an error can end the scan in the middle of a step, whose hits are not printed yet.
     await findMatchingNodes(context, filter, filterContext, onHit, {
       unescape: task.unescape,
       mayStopEarly: task.limit !== Infinity,
-    });
+    }).finally(context.onStep);
     stderr(formatSkippedNodeNotes(counts));
     const isWhole = !hasUndecidedNodes(counts) && source.lacksTransactions !== true;
     if (counts.found === 0 && isWhole && !quiet) stderr(formatNoMatchesNote(filter, counts));
