@@ -10,11 +10,6 @@ import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restri
 import { click, fill, findControl, isDisabled, selectOption, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
-vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
-  __esModule: true,
-  default: { inheritAttrs: false, render: () => null },
-}));
-
 const DEPLOY = `digest:deploy:${'A'.repeat(27)}=`;
 
 async function openAclTab(profile: Partial<ProfileDraft> = {}, path = '/live', hasLogin = true) {

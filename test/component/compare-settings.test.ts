@@ -16,11 +16,6 @@ import {
   type Znodes,
 } from './support/differences.ts';
 
-vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
-  __esModule: true,
-  default: { inheritAttrs: false, render: () => null },
-}));
-
 const APP: Znodes = {
   app: [
     'db:\n  host: a\n  password: hunter1\ncache:\n  pool: 50\n',

@@ -1,6 +1,6 @@
 /** Tests what the review of a copy or a move says and asks. */
 
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { h } from 'vue';
 import ReviewView from '#app/compare/view/review/ReviewView.vue';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
@@ -11,11 +11,6 @@ import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { click, fill, findControl, isDisabled, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
-
-vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
-  __esModule: true,
-  default: { inheritAttrs: false, render: () => null },
-}));
 
 const OTHER_USER = `digest:app:${'A'.repeat(27)}=:cdrwa`;
 

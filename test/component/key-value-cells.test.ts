@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { DOMWrapper } from '@vue/test-utils';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { h } from 'vue';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { toConfigTableId } from '#features/configuration/view/configuration-state.ts';
@@ -11,11 +11,6 @@ import KeyValueTable from '#features/configuration/view/KeyValueTable.vue';
 import { useConfigurationStore } from '#features/configuration/view/store.ts';
 import { click, fill, findControl, press, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
-
-vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
-  __esModule: true,
-  default: { inheritAttrs: false, render: () => null },
-}));
 
 const FIELD = 'Value of /db/port';
 

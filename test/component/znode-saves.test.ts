@@ -1,7 +1,7 @@
 /** Tests what the znode pane does with a request to save. test/sim/subscriptions/saves.test.ts tests the stores. */
 
 import { flushPromises } from '@vue/test-utils';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { h } from 'vue';
 import { useAclStore } from '#app/acl/view/stores/acl.ts';
 import type { ProfileDraft } from '#app/connections/contract/connections.ts';
@@ -16,11 +16,6 @@ import { READ_ACL } from '#core/model/acl.ts';
 import { toUtf8Bytes } from '../unit/app/shared/view/fake-api.ts';
 import { click, findControl, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
-
-vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
-  __esModule: true,
-  default: { inheritAttrs: false, render: () => null },
-}));
 
 const NOT_CONNECTED = 'There was no connection';
 const PRODUCTION = { environment: 'production', readOnly: false } as const;
