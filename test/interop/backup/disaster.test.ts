@@ -187,7 +187,11 @@ describeWithPrerequisites(
         zxid = '',
       } = record.writes.findLast((write) => write.operation === 'set_data' && zxids.includes(BigInt(write.zxid))) ?? {};
       const at = ['--at', formatHexId(BigInt(zxid))];
-      expect((await run('log', archive, '--node', path, '--values')).out).toContain(data);
+      // The failover can leave a gap, which makes the whole log incomplete.
+      const log = await runCliCommand(cli, 'log', archive, '--node', path, '--values', '--identity', identityFile);
+      const hasGap = (await readManifest(archive)).gaps.length > 0;
+      expect(log.code, log.err).toBeOneOf(hasGap ? [0, 1] : [0]);
+      expect(log.out).toContain(data);
       expect((await run('export', archive, path, '-o', '-', ...at)).out).toContain(data);
       expect((await run('sh', archive, '-c', `get ${path}`, ...at)).out).toContain(data);
       expect((await runCliCommand(cli, 'find', archive, '/')).err).toContain(

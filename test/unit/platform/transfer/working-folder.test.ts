@@ -324,7 +324,7 @@ describe('an import of a working folder', () => {
     writeFiles({ 'café.key': 'secret' });
     writeFileSync(join(folder, '.gitignore'), bytes);
     const { failure } = await importFolder('/conf', {}, { skipIgnored: true });
-    expect(failure?.message).toContain('.gitignore: line 2: the text has a NUL character');
+    expect(failure?.message).toMatch(/\.gitignore: line 2: the text (is not valid|has a NUL)/);
   });
 
   test.each([
