@@ -17,7 +17,9 @@ function installBinding(cwd: string): void {
   const lock = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8')) as {
     packages: Record<string, { version: string; integrity: string }>;
   };
-  const { version, integrity } = lock.packages[`node_modules/${BINDING}`]!;
+  // Vite has its own bundler if electron-vite needs another version.
+  const { version, integrity } =
+    lock.packages[`node_modules/vite/node_modules/${BINDING}`] ?? lock.packages[`node_modules/${BINDING}`]!;
   const run = (command: string, ...args: string[]): string => execFileSync(command, args, { cwd, encoding: 'utf8' });
   mkdirSync(cwd, { recursive: true });
   const archive = run('npm', 'pack', '--loglevel=error', '--prefer-offline', `${BINDING}@${version}`).trim();

@@ -19,6 +19,8 @@ const BEYOND_WINE = [
   'has only one holder at a time',
   // It has no PowerShell.
   'end when an alert command times out',
+  'is found through its record until',
+  'another process with the recorded pid',
 ];
 
 restoreExtraCaCertificates();
