@@ -91,6 +91,24 @@ const lazySourceChunks = Object.entries(lazySources).map(([name, pattern]) => ({
   includeDependenciesRecursively: false,
 }));
 
+const REQUIRE_STATEMENT = /\b(?:let|const|var) ([\w$]+) = require\("([^"]+)"\);$/gm;
+
+const isLazyModule = (id: string): boolean =>
+  id.includes('/lazy-') || lazyBuiltins.some((builtin) => id === `node:${builtin}`);
+
+/** Replaces a chunk's `let variable = require(id)` with a proxy that requires the module on the first read. */
+function deferRequire(code: string, statement: string, variable: string, id: string): string {
+  // For a default or namespace import, a later statement reassigns the variable to a copy of all exports. That copy
+  // needs the real module, so it moves into the proxy too.
+  const reassignment = new RegExp(`\\n${variable.replaceAll('$', '\\$')} = (.*);`).exec(code);
+  const exportsExpression = reassignment?.[1] ?? variable;
+  const load = `(${variable} = require("${id}"), ${variable} = ${exportsExpression})`;
+  const proxy = `let ${variable} = new Proxy({}, { get: (_, key) => ${load}[key] });`;
+
+  const withoutReassignment = reassignment === null ? code : code.replace(reassignment[0], '');
+  return withoutReassignment.replace(statement, () => proxy);
+}
+
 /**
  * Loads a lazy module when one of its exports is first read. Their callers are synchronous, so they cannot use
  * `import()`. The first read replaces the proxy with the module, so later reads cost nothing.
@@ -99,16 +117,8 @@ const lazyRequires: Plugin = {
   name: 'lazy-requires',
   renderChunk(original) {
     let code = original;
-    for (const [line, name, id] of code.matchAll(/\b(?:let|const|var) ([\w$]+) = require\("([^"]+)"\);$/gm)) {
-      if (!id?.includes('/lazy-') && !lazyBuiltins.some((builtin) => id === `node:${builtin}`)) continue;
-
-      // A default or namespace import then copies all exports, which must wait too.
-      const [copying = '', copy = name] = new RegExp(`\\n${name?.replaceAll('$', '\\$')} = (.*);`).exec(code) ?? [];
-      const load = `(${name} = require("${id}"), ${name} = ${copy})`;
-      code = code
-        .replace(copying, '')
-        .replace(line, () => `let ${name} = new Proxy({}, { get: (_, key) => ${load}[key] });`);
-    }
+    for (const [statement, variable = '', id = ''] of original.matchAll(REQUIRE_STATEMENT))
+      if (isLazyModule(id)) code = deferRequire(code, statement, variable, id);
     return code;
   },
 };
