@@ -108,6 +108,9 @@ test('the undo of a move that restores the source but cannot delete the copy is 
   expect(await findNewest()).toMatchObject({ kind: 'undo', isIncomplete: true });
   const entries = await listEntries();
   expect(findRestToUndo(entries[0]!, entries)?.path).toBe('/t/b');
+  // The window may have last checked the move while this undo was running.
+  const outdated = entries.slice(1).map((entry) => ({ ...entry, isCommandRunning: true as const }));
+  expect(findRestToUndo(entries[0]!, outdated)?.path).toBe('/t/b');
 
   await undo(id);
   expect(await findNewest()).not.toHaveProperty('isIncomplete');
