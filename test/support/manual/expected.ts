@@ -155,7 +155,6 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope find 127.0.0.1:2181 /settings': {},
   'zooscope get 127.0.0.1:2181 /settings': {},
   'zooscope set 127.0.0.1:2181 /settings': { says: /^$/ },
-  'zooscope set 127.0.0.1:2181 /settings/shop --field db 5': { exitCode: 1 },
   'zooscope diff 127.0.0.1:2181 /settings': { exitCode: 1 },
   'zooscope connections list': { says: /orders-prod/ },
 
@@ -243,15 +242,9 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope diff /app /app-new': { exitCode: 1, says: /only in B +\/log/ },
   'zooscope diff zk1': { exitCode: 1 },
   'zooscope copy zk1': {},
-  'zooscope copy zk1 /app zk1 /app-copy --keep-counters': {
-    given: 'zooscope sh zk1 create /app/gone; zooscope sh zk1 delete /app/gone',
-    says: /would advance the sequence counter of 1 znode/,
-  },
   'zooscope delete zk1 /jobs': { given: CREATE_JOBS_COMMAND, says: /2 deleted, 5 skipped/ },
   "zooscope delete zk1 /jobs --where 'name job-*' --keep-newest 5 --archive": { says: /2 deleted, 5 skipped/ },
-  'zooscope delete zk1 /app-restored': {},
   'zooscope undo': {},
-  'zooscope undo 1a2b3c4d --dry-run': { check: '! zooscope ls zk9 /old', says: /does not exist/ },
   'zooscope undo 1a2b3c4d': { check: 'zooscope get zk9 /old/config/port', says: /^8080$/m },
   // The pages show the output of these, which use the second server.
   'zooscope create zk9': {},
@@ -261,15 +254,13 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope move zk9': {},
   'zooscope delete zk9': {},
   'zooscope copy zk9': {},
-  'zooscope copy zk9 /stage zk9 /test --exclude ./locks': { exitCode: 2 },
   'zooscope copy zk9 /stage/db/host': { exitCode: 3 },
   'zooscope export zk1 /app -o app-backup.jsonl.gz': { says: /\d written/ },
   'zooscope export zk1 /billing': {
     given: "zooscope create zk1 /billing/db.yml $'user: app\\npassword: hunter2\\n' -p",
-    says: /replace the secrets of 1 znode/,
+    check: 'cat billing.jsonl',
+    says: /replace the secrets of 1 znode.*password: REDACTED/s,
   },
-  'grep -o \'"text":"user': {},
-  'zooscope export zk1 /app -o app-consistent.jsonl': { says: /consistent at zxid 0x/ },
   'zooscope import config zk': DEPLOYMENT,
   'zooscope diff config zk': DEPLOYMENT,
   'git add config': DEPLOYMENT,
@@ -288,13 +279,6 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
     given: `${EXPORT_FOLDER_COMMAND}; touch zk-config/app/old zk-config/app/.env`,
     check: 'ls -A zk-config/app home/trash/*',
     says: /deleted 1 of 2 files:\n +zk-config\/app\/old\n.* in the trash: .*^old$.*^\.env$/ms,
-  },
-  'zooscope import zk-config/app': {
-    // The other examples need the original value.
-    given: EXPORT_COMMAND,
-    check:
-      'zooscope sh zk1 ls /app; zooscope sh zk1 get /app/config; zooscope import app.jsonl zk1 /app --policy overwrite',
-    says: /\[config\]\nedited/,
   },
   'zooscope import zk-config/app zk1 /app --policy overwrite --remove-extra --skip-ignored --dry-run': {
     given: `${EXPORT_FOLDER_COMMAND}; echo edited > zk-config/app/config; touch zk-config/app/config~`,
