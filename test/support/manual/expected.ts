@@ -160,7 +160,6 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
 
   'zooscope zk1:2181': { stays: true, says: /^Zooscope: http:/m },
   'zooscope sh zk1:2181': { plus: '<<< "ls /app"', says: /\[config\]/ },
-  'zooscope create zk1:2181 /flags/beta': { check: 'zooscope get zk1 /flags/beta', says: /^on$/m },
   'zooscope create zk1:2181 /billing': {},
   'zooscope sh zk1:2181 --auth digest:ops:OPS_PASSWORD setAcl /billing': { says: /^$/ },
   'zooscope acl zk1:2181 /billing': {
@@ -175,7 +174,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   // The other examples read the whole tree, so the protected znode must not stay.
   'zooscope sh zk1:2181 --auth digest:ops:OPS_PASSWORD getAcl': { check: 'zooscope sh zk1 delete /reports' },
   'zooscope sh zk1:2181 ls': {},
-  'zooscope sh zk1:2181 get': {},
+  'zooscope sh zk1:2181 getAllChildrenNumber': {},
   'zooscope get zk1:2181': { check: 'cat config.json', says: /^\{"port": 8080\}$/ },
   'zooscope sh zk1:2181 -c': { check: 'zooscope sh zk1 get -s /app/config', says: /8080.*dataVersion = 1/s },
   'zooscope sh --connection orders-prod': {
@@ -185,7 +184,6 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope sh zk1:2181 --json ls': { says: /^worker$/m },
   'zooscope find zk1:2181 /config': { says: /^\/config\/db\.properties$/m },
   "zooscope find zk1:2181 / 'size": { says: /"path":"\/large"/ },
-  'zooscope du zk1:2181': { says: /\/clickhouse\/tables\/01/ },
   'zooscope du zk1:2181 /services': {},
   'zooscope locks zk1:2181': {},
   'zooscope locks zk1,zk2,zk3 --json': { says: /^\/locks\/nightly-report$/m },
@@ -222,7 +220,11 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
     exitCode: 1,
   },
   'zooscope backup list ./archive': { given: BACKUP_COMMAND, says: /^Recovery windows:\n.*zxid/m },
-  'zooscope backup verify ./archive': { check: 'cat archive/verification.json', says: /"outcome":"verified"/ },
+  'zooscope backup verify ./archive': {
+    given: BACKUP_COMMAND,
+    check: 'cat archive/verification.json',
+    says: /"outcome":"verified"/,
+  },
   'zooscope backup restore ./archive': { given: BACKUP_COMMAND, check: 'ls restored/version-2', says: /^snapshot\./m },
   'zooscope log ./archive': { given: BACKUP_COMMAND, says: /zooscope copy .*--undo-session/s },
   'zooscope copy ./archive': { says: /create +\/catalogue\/item-1/ },
