@@ -254,6 +254,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
     for (const message of effects.send) this.#send?.(message);
     for (const { txn, request, released } of effects.apply) {
       const { result, changes } = database.apply(txn);
+      environment.recorder?.onApplied(txn, request?.connection != null);
       this.audit?.logTransaction(txn, request, result, changes);
       this.#role.step({ kind: 'applied', zxid: txn.header.zxid });
       stats.namespaces.recordWrites(changes);

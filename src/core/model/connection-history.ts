@@ -43,10 +43,8 @@ export interface ConnectionSpan {
   watches: readonly SessionWatch[] | null;
   /** The paths whose watches have fired or were removed. It is null if they were too many. */
   spentPaths: readonly string[] | null;
-  /** The zxid of its last reply, once it has ended. It is null if later replies may be missing. */
-  lastReply: { readonly zxid: bigint } | null;
-  /** For a reconnect, the session's latest write that this server had applied by then. */
-  readonly priorWrite: AppliedWrite | null;
+  /** Only a reconnect has these writes of earlier connections, whose replies the client has not received. */
+  readonly missedWrites?: AppliedWrite[];
   /** The writes that this server applied after the connection had ended. */
   readonly lostWrites: AppliedWrite[];
   /** Whether it was open when an outage began. */

@@ -65,6 +65,8 @@ export class ClientConnection implements SocketHandler {
   withReadOnly = false;
   /** Whether the connect request has the mark of Zooscope's own sessions. */
   isZooscope = false;
+  /** The zxid in the connect request. */
+  lastZxidSeen = 0n;
   /** True from the connect request until its response. Other requests from the client wait during that time. */
   connecting = false;
   /** The number of accepted requests that have no reply yet. */

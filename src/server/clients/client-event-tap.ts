@@ -107,9 +107,9 @@ export class ClientEventTap {
   }
 
   connected(connection: ClientConnection, isReconnect: boolean): void {
-    const { key, sessionId, timeoutMs, isZooscope } = connection;
+    const { key, sessionId, timeoutMs, isZooscope, lastZxidSeen } = connection;
     const address = formatRemoteAddress(connection);
-    this.#recorder?.onConnected(sessionId, { key, address, timeoutMs, isReconnect, isZooscope });
+    this.#recorder?.onConnected(sessionId, { key, address, timeoutMs, isReconnect, isZooscope, lastZxidSeen });
     this.#emit?.({ kind: 'attached', session: formatHexId(sessionId) });
   }
 
@@ -130,10 +130,7 @@ export class ClientEventTap {
   /** Reports a transaction of any server. A closeSession that no client has sent has the cxid 0. */
   applied({ type, sessionId, cxid, zxid }: TxnHeader, changes: readonly TreeChange[]): void {
     if (type === OpCode.createSession) this.#recorder?.onCreated(sessionId);
-    if (type !== OpCode.closeSession) {
-      if (changes[0] !== undefined) this.#recorder?.onWriteApplied(sessionId, type, changes[0].path, zxid);
-      return;
-    }
+    if (type !== OpCode.closeSession) return;
 
     const ephemerals = changes.filter(({ kind }) => kind === 'deleted').map(({ path }) => path);
     this.#recorder?.onEnded(sessionId, cxid === 0, zxid, ephemerals);

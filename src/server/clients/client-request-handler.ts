@@ -236,6 +236,7 @@ export class ClientRequestHandler {
 
     connection.withReadOnly = request.readOnly !== null;
     connection.timeoutMs = decision.timeoutMs;
+    connection.lastZxidSeen = request.lastZxidSeen;
     const nowMs = clock.monotonicMs();
 
     if (decision.kind === 'create') {

@@ -132,6 +132,7 @@ export class MemberDatabase {
   apply(txn: Transaction): void {
     this.#database.replay(txn);
     this.#committed.add(txn);
+    this.#environment.recorder?.onApplied(txn, false);
   }
 
   /** Sets the last zxid to the first zxid of the leader's new epoch. No transaction has that zxid. */
@@ -204,6 +205,7 @@ export class MemberDatabase {
   }
 
   #replaceState(state: RecoveredState): void {
+    this.#environment.recorder?.onTreeReplaced();
     this.#database = state.database;
     this.#committed = state.committed;
     this.#logged = state.database.tree.lastZxid;

@@ -31,6 +31,15 @@ zk.get('/config', watch=lambda event: None)
 zk.exists('/missing', watch=lambda event: None)
 # The recipe sets its watch again.
 zk.ChildrenWatch('/config', lambda children: True)`;
+const KAZOO_INTERRUPTED_WRITES = `
+import os, signal, time
+for pid in args['followers']: os.kill(pid, signal.SIGSTOP)
+writes = {path: zk.create_async(path) for path in ['/order-1', '/order-2', '/order-3']}
+time.sleep(0.5)
+os.kill(args['leader'], signal.SIGKILL)
+for pid in args['followers']: os.kill(pid, signal.SIGCONT)
+for write in writes.values(): write.wait()
+result = [path for path, write in writes.items() if not write.successful() and zk.retry(zk.exists, path)]`;
 
 interface Server {
   readonly id: number;
@@ -196,6 +205,19 @@ for address in args:
     const timeline = await runSessions('--follow', '--session', formatHexId(moved.sessionId));
     expect(timeline.out).toMatch(/create \/moved[^]*gap: the server was killed[^]*reconnected/);
     expect(timeline.out).not.toContain('has restarted');
+  });
+
+  test('a killed leader loses the replies to exactly the failed writes that took effect', async () => {
+    await startEnsemble();
+    const kazoo = await startKazooOn(leader, 'kazoo');
+    await sleep(SAVED_AFTER_MS);
+    // The leader proposes the writes, but cannot commit them while both followers are paused.
+    const pids = { leader: leader.pid, followers: followers.map(({ pid }) => pid) };
+    const applied = await kazoo.run(KAZOO_INTERRUPTED_WRITES, pids);
+
+    expect(applied).not.toEqual([]);
+    const lostReplies = (applied as string[]).map((path) => ({ path }));
+    expect(await readReport()).toMatchObject({ clients: [{ outcome: 'reconnected', lostReplies }] });
   });
 
   test('a pause expires the session that cannot move, which is linked to its successor', async () => {

@@ -63,12 +63,16 @@ function findDroppedWatches({ watches: held }: ServerSpan, next: ServerSpan | un
   return missing.filter(({ path }) => !spent.has(path));
 }
 
-/** Replies keep their order, so a write that is newer than the last reply got none. */
-function findLostReplies({ lost, next }: Interruption): AppliedWrite[] {
-  const { lastReply, lostWrites } = lost;
-  const prior = next?.priorWrite ?? null;
-  if (prior === null || lastReply === null || prior.zxid <= lastReply.zxid) return lostWrites;
-  return lostWrites.some(({ zxid }) => zxid === prior.zxid) ? lostWrites : [...lostWrites, prior];
+function findLostReplies({ history, lost, next }: Interruption): AppliedWrite[] {
+  const reconnects = history.spans.filter(
+    ({ sinceMs }) => sinceMs > lost.sinceMs && sinceMs <= (next?.sinceMs ?? Infinity),
+  );
+  const writes = [...lost.lostWrites, ...reconnects.flatMap(({ missedWrites = [] }) => missedWrites)];
+  const byZxid = new Map(writes.map((write) => [write.zxid, write]));
+
+  // A client that has had no reply since an earlier failover still misses those of that one.
+  for (const { zxid } of lost.missedWrites ?? []) byZxid.delete(zxid);
+  return [...byZxid.values()].sort((a, b) => Number(a.zxid - b.zxid));
 }
 
 const getHost = ({ address }: ServerSpan): string => address.replace(/:\d+$/, '');

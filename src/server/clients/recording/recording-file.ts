@@ -24,7 +24,6 @@ type SessionFields = Pick<
 interface SavedSession {
   readonly session: bigint;
   readonly fields: SessionFields;
-  readonly lastReply: { readonly zxid: bigint };
   readonly evicted: EventStamp | null;
   /** It is absent if they have not changed. */
   readonly spans?: ConnectionSpan[];
@@ -79,7 +78,6 @@ export function encodeChanges(recorder: SessionRecorder, changes: RecordingChang
     const saved = {
       session,
       fields: { createdAtMs, isZooscope, isWholeHistory, requests, failures, end },
-      lastReply: { zxid: recording.lastReplyZxid },
       evicted: recording.records.evicted,
       ...((isFirst || recording.hasUnsavedSpans) && { spans }),
       recordBytes: countBytes(chunks),
@@ -125,9 +123,9 @@ function replayFrames(recorder: SessionRecorder, bytes: Uint8Array): Frame | nul
     }
 
     let at = 0;
-    for (const { session, fields, lastReply, evicted, spans, recordBytes } of frame.sessions ?? []) {
+    for (const { session, fields, evicted, spans, recordBytes } of frame.sessions ?? []) {
       const recording = sessions.get(session) ?? new SessionRecording(session);
-      sessions.set(session, Object.assign(recording, fields, { lastReplyZxid: lastReply.zxid }, spans && { spans }));
+      sessions.set(session, Object.assign(recording, fields, spans && { spans }));
       store.restoreRecords(recording.records, records.subarray(at, at + recordBytes), evicted);
       at += recordBytes;
     }

@@ -6,7 +6,7 @@
 
 import type { Clock } from '#core/base/clock.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
-import type { ConnectionSpan, OutageCause, ServerOutage } from '#core/model/connection-history.ts';
+import type { AppliedWrite, ConnectionSpan, OutageCause, ServerOutage } from '#core/model/connection-history.ts';
 import {
   DISCONNECT_REASONS,
   WATCH_KINDS,
@@ -15,7 +15,9 @@ import {
   type SessionWatch,
 } from '#core/model/session-timeline.ts';
 import { OpCode } from '#core/wire/op-code.ts';
+import type { Transaction } from '../../txn/transaction.ts';
 import type { ClientConnectionId, WatchNotification } from '../../watches/server-watches.ts';
+import { toAppliedWrite } from './applied-write.ts';
 import { OutageLog } from './outage-log.ts';
 import { NO_RECORD_ZXID, NONE, RecordKind } from './record-format.ts';
 import { RecordStore, type EventStamp } from './record-store.ts';
@@ -26,7 +28,7 @@ import { WatchListBudget } from './watch-lists.ts';
 /** This many uneventful sessions are kept after their end, and as many others. */
 const MAX_ENDED_SESSIONS = 200;
 const MAX_SPANS_PER_SESSION = 8;
-const MAX_LOST_WRITES_PER_SPAN = 20;
+const MAX_LISTED_WRITES = 20;
 /** The total length of the ephemeral paths that are listed for one ended session. */
 const MAX_EPHEMERAL_CHARACTERS = 8 * 1024;
 /** An expiry counts as forced for this long after the request, which may have failed. */
@@ -55,6 +57,8 @@ export interface SessionControl {
 export interface NewConnection extends Pick<ConnectionSpan, 'address' | 'timeoutMs' | 'isReconnect'> {
   readonly key: ClientConnectionId;
   readonly isZooscope: boolean;
+  /** The zxid of the last reply that the client has received, or 0 if it does not say. */
+  readonly lastZxidSeen: bigint;
 }
 
 /** Learns what a file of the recording lacks. */
@@ -152,7 +156,7 @@ export class SessionRecorder {
     this.#markUnsaved(recording);
   }
 
-  onConnected(session: bigint, { key, isZooscope, ...fields }: NewConnection): void {
+  onConnected(session: bigint, { key, isZooscope, lastZxidSeen, ...fields }: NewConnection): void {
     const { address, timeoutMs, isReconnect } = fields;
     if (!isReconnect) this.onCreated(session);
     const recording = this.#open(session);
@@ -164,15 +168,13 @@ export class SessionRecorder {
       untilMs: null,
       watches: [],
       spentPaths: [],
-      lastReply: null,
-      priorWrite: isReconnect ? recording.describeLastWrite() : null,
+      ...(isReconnect && { missedWrites: recording.listWritesAfter(lastZxidSeen) }),
       lostWrites: [],
       isInterrupted: false,
     };
     if (recording.spans.push(span) > MAX_SPANS_PER_SESSION) this.#dropSpans(recording, 1);
     const control = this.#control;
     recording.live = new LiveConnection(span, () => control?.listConnectionWatches(key) ?? []);
-    recording.lastReplyZxid = span.priorWrite?.zxid ?? 0n;
     recording.isZooscope ||= isZooscope;
     recording.isWholeHistory = !isReconnect;
     recording.hasUnsavedSpans = true;
@@ -208,7 +210,6 @@ export class SessionRecorder {
     const span = recording.openSpan;
     if (span === null) return;
     this.#closeSpan(recording, killedAtMs);
-    span.lastReply = null;
     recording.isWholeHistory = false;
 
     const { writer } = this.store;
@@ -235,8 +236,7 @@ export class SessionRecorder {
     const { watch } = writer.item;
     const removedPath = request.type === OpCode.removeWatches && reply.err === 0 ? writer.item.decodeText() : null;
     this.store.append(recording.records, ++this.state.seq, atMs);
-    if (isLost) this.#addLostWrite(recording, reply.zxid);
-    else if (reply.zxid !== NO_RECORD_ZXID) recording.lastReplyZxid = reply.zxid;
+    if (isLost && reply.err === 0) this.#onReplyLost(recording, reply.zxid);
     this.#markUnsaved(recording);
 
     const { live } = recording;
@@ -247,10 +247,26 @@ export class SessionRecorder {
     this.#markWatchesChanged(recording, live);
   }
 
-  /** Reports a write that any server has received. */
-  onWriteApplied(session: bigint, type: number, path: string, zxid: bigint): void {
-    const recording = this.sessions.get(session);
-    if (recording !== undefined) recording.lastWrite = { type, path, zxid };
+  /**
+   * Reports each transaction before its reply, also while the server is not serving.
+   *
+   * @param isOwnRequest Whether this server will reply to it.
+   */
+  onApplied(txn: Transaction, isOwnRequest: boolean): void {
+    const recording = this.sessions.get(txn.header.sessionId);
+    const write = toAppliedWrite(txn);
+    if (recording === undefined || write === null) return;
+    if (recording.recentWrites.push(write) > MAX_LISTED_WRITES) recording.recentWrites.shift();
+
+    // A client can reconnect before a write of its previous connection is committed.
+    const span = recording.live?.span;
+    if (!isOwnRequest && span?.missedWrites !== undefined && txn.header.timeMs <= span.sinceMs)
+      this.#listWrite(recording, span.missedWrites, write);
+  }
+
+  /** The server has replaced its tree, which may have had writes that were never committed. */
+  onTreeReplaced(): void {
+    for (const recording of this.sessions.values()) recording.recentWrites = [];
   }
 
   onWatchFired(session: bigint, { type, path, zxid }: WatchNotification, isDenied: boolean): void {
@@ -294,7 +310,6 @@ export class SessionRecorder {
     if (span === null) return;
     this.captureWatches(recording);
     span.untilMs = untilMs;
-    span.lastReply = { zxid: recording.lastReplyZxid };
     recording.live = null;
     recording.hasUnsavedSpans = true;
   }
@@ -322,13 +337,17 @@ export class SessionRecorder {
     this.observer?.onOutagesChanged();
   }
 
-  #addLostWrite(recording: SessionRecording, zxid: bigint): void {
-    const write = recording.describeLastWrite();
+  #onReplyLost(recording: SessionRecording, zxid: bigint): void {
+    const write = recording.recentWrites.at(-1);
     const span = recording.spans.findLast(({ untilMs }) => untilMs !== null);
-    if (write?.zxid !== zxid || span === undefined || span.lostWrites.length >= MAX_LOST_WRITES_PER_SPAN) return;
-    if (zxid <= (span.lostWrites.at(-1) ?? span.lastReply ?? write).zxid) return;
-    span.lostWrites.push(write);
+    if (write?.zxid === zxid && span !== undefined) this.#listWrite(recording, span.lostWrites, write);
+  }
+
+  #listWrite(recording: SessionRecording, list: AppliedWrite[], write: AppliedWrite): void {
+    if (list.length >= MAX_LISTED_WRITES) return;
+    list.push(write);
     recording.hasUnsavedSpans = true;
+    this.#markUnsaved(recording);
   }
 
   #open(session: bigint): SessionRecording {
@@ -352,6 +371,7 @@ export class SessionRecorder {
     if (recording?.end !== null) return;
     const atMs = this.nowMs();
     recording.end = { ...end, seq: ++this.state.seq, atMs };
+    recording.recentWrites = [];
     this.#closeSpan(recording, atMs);
     this.#markUnsaved(recording);
     this.#retainEnded(recording, end);

@@ -2,7 +2,6 @@
 
 import type { AppliedWrite, ConnectionSpan } from '#core/model/connection-history.ts';
 import type { RecordedConnection, SessionEnd, SessionWatch } from '#core/model/session-timeline.ts';
-import { getOperationName } from '#core/wire/operations.ts';
 import { RecordList, type EventStamp } from './record-store.ts';
 import { collectWatches, SpentPaths } from './watch-lists.ts';
 
@@ -38,9 +37,8 @@ export class SessionRecording {
   isWholeHistory = false;
   requests = 0;
   failures = 0;
-  lastReplyZxid = 0n;
-  /** The session's latest write through any server. `type` is its opcode. */
-  lastWrite: { readonly type: number; readonly path: string; readonly zxid: bigint } | null = null;
+  /** The session's latest writes through any server, oldest first. */
+  recentWrites: AppliedWrite[] = [];
   forcedAtMs: number | null = null;
   /** The end is kept outside the records, so that it is never evicted. */
   end: (SessionEnd & EventStamp) | null = null;
@@ -65,9 +63,9 @@ export class SessionRecording {
     return span?.untilMs === null ? span : null;
   }
 
-  describeLastWrite(): AppliedWrite | null {
-    const { lastWrite } = this;
-    return lastWrite && { op: getOperationName(lastWrite.type), path: lastWrite.path, zxid: lastWrite.zxid };
+  /** Replies keep their order, so a write that is newer than the last reply got none. The zxid 0 shows nothing. */
+  listWritesAfter(lastZxidSeen: bigint): AppliedWrite[] {
+    return lastZxidSeen === 0n ? [] : this.recentWrites.filter(({ zxid }) => zxid > lastZxidSeen);
   }
 }
 

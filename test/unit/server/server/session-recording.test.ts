@@ -111,6 +111,32 @@ describe('the timeline', () => {
       '  session expired',
       '    deleted ephemeral znode /lock',
     ]);
+    expect(harness.recorder.sessions.get(client.sessionId)?.spans).toMatchObject([{ lostWrites: [{ path: '/lock' }] }]);
+  });
+
+  test.each([
+    ['the first write', 2n, ['/b', '/c']],
+    ['every write', 5n, []],
+    ['no zxid, as when it is started with a saved session', 0n, []],
+  ])('knows which replies a reconnecting client has missed if it has seen %s', async (_name, lastZxidSeen, paths) => {
+    const { harness } = await start();
+    const client = await harness.join();
+    await client.request(OpCode.create, create('/a'));
+    await client.request(OpCode.create, create('/b'));
+    for (const checked of ['/missing', '/a']) {
+      const body = multi([
+        [OpCode.check, check('/b')],
+        [OpCode.create, create('/c')],
+        [OpCode.check, check(checked)],
+      ]);
+      await client.request(OpCode.multi, body);
+    }
+
+    const { sessionId, password } = client;
+    const reconnected = await harness.join({ sessionId, password, lastZxidSeen });
+    await reconnected.request(OpCode.create, create('/d'));
+    const span = harness.recorder.sessions.get(sessionId)?.openSpan;
+    expect(span?.missedWrites?.map(({ path }) => path)).toEqual(paths);
   });
 
   test('shows a failed login without its credentials, and the watches that a reconnect restores', async () => {

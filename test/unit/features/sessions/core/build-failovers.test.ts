@@ -8,7 +8,7 @@ const WATCH = { kind: 'data', path: '/a' } as const;
 
 const span = (fields: Partial<ConnectionSpan>): ConnectionSpan => ({
   ...{ address: '127.0.0.1:5000', timeoutMs: 4_000, isReconnect: false, sinceMs: 1, untilMs: null },
-  ...{ watches: [], spentPaths: [], lastReply: null, priorWrite: null, lostWrites: [], isInterrupted: false },
+  ...{ watches: [], spentPaths: [], lostWrites: [], isInterrupted: false },
   ...fields,
 });
 
@@ -39,11 +39,11 @@ test.each([
   expect(reportMove({}, next)).toMatchObject({ toServer: 2, disconnectedMs: 1_200, droppedWatches: dropped });
 });
 
-test('a write is listed only if it is known to be newer than the last reply', () => {
-  const priorWrite = { op: 'create', path: '/order', zxid: 9n };
-  expect(reportMove({ lastReply: { zxid: 8n } }, { priorWrite })?.lostReplies).toEqual([priorWrite]);
-  expect(reportMove({ lastReply: { zxid: 9n } }, { priorWrite })?.lostReplies).toEqual([]);
-  expect(reportMove({ lastReply: null }, { priorWrite })?.lostReplies).toEqual([]);
+test('a lost reply is listed once, and only for the failover that has lost it', () => {
+  const create = (zxid: bigint) => ({ op: 'create', path: '/order', zxid });
+  const lost = { missedWrites: [create(7n)], lostWrites: [create(9n)] };
+  const next = { missedWrites: [7n, 8n, 9n].map(create) };
+  expect(reportMove(lost, next)?.lostReplies).toEqual([8n, 9n].map(create));
 });
 
 test('the time without a connection is unknown if the time of the kill is', () => {
