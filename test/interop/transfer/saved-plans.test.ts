@@ -234,7 +234,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'saved plans', () => {
     expect(existsSync(planFile())).toBe(false);
 
     await expectExit(0, save(...command, ...OVERWRITE), READER);
-    expect((await expectExit(2, apply(...command), READER)).err).toContain('no WRITE permission');
+    const { err } = await expectExit(2, apply(...command), READER);
+    expect(err).toContain('no WRITE permission');
+    expect(err).not.toContain('--keep-going');
+    expect((await expectExit(2, [...command, ...OVERWRITE], READER)).err).toContain('--keep-going');
   });
 
   test('--ignore-field keeps what the target has, and --patch shows the rest', async () => {

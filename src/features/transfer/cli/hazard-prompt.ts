@@ -24,7 +24,7 @@ export function createHazardPrompt(
     new UsageError('NotConfirmed', `the ${task.verb} was not confirmed, so ${unchanged.toLowerCase()} was changed`);
 
   return async (findings) => {
-    terminal.print(formatHazardList(`the ${task.verb} needs your decision`, findings));
+    terminal.print(formatHazardList(`the ${task.verb} needs your decision`, findings, task));
 
     if (findings.some(({ kind }) => kind === 'largeValues')) return askToSaveLargeValues(terminal).then(() => 'accept');
 

@@ -135,7 +135,7 @@ function reportRefusal(error: UsageError, { command, reportError, stdout, stderr
   };
   if (!(error instanceof HazardRefusal)) return reportError(error, end);
 
-  stderr(formatHazardList(`the ${command.task.verb} was refused`, error.findings));
+  stderr(formatHazardList(`the ${command.task.verb} was refused`, error.findings, command.task));
   if (error.code === 'LargeValues' && command.settings.resume === 'resume')
     stderr('zooscope: a resumed job continues its archive. To do without it, use --restart --no-archive\n');
   if (command.settings.json) stdout(formatJsonError(error, { ...end, hazards: error.findings.map(toHazardJson) }));
@@ -246,7 +246,9 @@ function printWarningsAndFailure(
   for (const text of listSkippedAclHints(command, jobResult)) stderr(`zooscope: ${text}\n`);
   for (const text of describeUnprovedResult(task, jobResult)) stderr(`zooscope: ${text}\n`);
   if (hazards.length > 0 && listsItems)
-    stderr(formatHazardList(settings.dryRun ? 'a script would be refused' : `the ${task.verb} was refused`, hazards));
+    stderr(
+      formatHazardList(settings.dryRun ? 'a script would be refused' : `the ${task.verb} was refused`, hazards, task),
+    );
   if (failure?.code === 'PlanMismatch') stderr(formatPlanMismatch(failure));
   else if (failure !== null && state === 'stopped' && !(failure instanceof HazardRefusal))
     stderr(`zooscope: ${toSingleLine(failure.message)}${formatConflictAdvice(command, jobResult, hasArchive)}\n`);
