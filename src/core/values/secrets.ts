@@ -12,7 +12,7 @@ import { findInPropertiesFile } from './properties-secrets.ts';
 import { isPropertiesName } from './properties-text.ts';
 import { isSecretName } from './secret-names.ts';
 import { memoizeByName, type FoundSecret, type SecretSpan } from './secret-spans.ts';
-import { findInYaml } from './yaml-secrets.ts';
+import { findAnchoredSecrets, findInYaml } from './yaml-secrets.ts';
 
 export { isSecretName };
 export type { SecretSpan };
@@ -68,11 +68,11 @@ export function findSecretSpans(text: string, path = '', rules?: MaskRules): Sec
     ...findKubernetesData(text, locate),
   ];
 
-  return mergeSpans([
-    ...spans,
-    ...locateNamedValues(named, locate, rules),
-    ...others.filter(isHidden).map(({ start, end }) => ({ start, end })),
-  ]);
+  const listHidden = (found: FoundSecret[]) => found.filter(isHidden).map(({ start, end }) => ({ start, end }));
+  const direct = mergeSpans([...spans, ...locateNamedValues(named, locate, rules), ...listHidden(others)]);
+  if (!text.includes('&')) return direct;
+
+  return mergeSpans([...direct, ...listHidden([...findAnchoredSecrets(text, direct)])]);
 }
 
 function locateNamedValues(

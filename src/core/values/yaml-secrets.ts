@@ -1,7 +1,15 @@
 /** Finds the secrets below a secret name in YAML. It reads lines instead of parsing, because the text may be broken. */
 
 import { SECRET_NAME_HINT } from './secret-names.ts';
-import { joinNames, locateScalar, trimSpan, type FoundSecret, type SecretTest } from './secret-spans.ts';
+import {
+  joinNames,
+  locateScalar,
+  matchAt,
+  trimSpan,
+  type FoundSecret,
+  type SecretSpan,
+  type SecretTest,
+} from './secret-spans.ts';
 
 /** Captures the indentation with any dashes and comment sign, the name if there is one, and the first character after. */
 const YAML_LINE = /^( *(?:#+ *)?(?:- +){0,9})(?:(["']?)([\p{L}\w./ -]{1,200})\2:(?: +|$))?(?=(.?))/gmu;
@@ -12,6 +20,10 @@ const REST_OF_LINE = /.*/y;
 const NEIGHBOUR_NAME =
   /(?:host|port|ur[il]|address|user(?:name)?|type|driver|class-?name|database|protocol|algorithm|enabled?|timeout|pool|size|location|path|mode|active|idle|wait|allow|deny)$/i;
 const COMMENT_SIGN = /#+ ?/;
+/** Captures the name in `*shared`. */
+const ALIAS = /(?<![^\s[,])\*([\w.-]+)/g;
+/** Captures the name in `&shared `. */
+const ANCHOR = /&([\w.-]+)(?!\S) */y;
 
 interface YamlLine {
   readonly start: number;
@@ -55,6 +67,31 @@ export function* findInYaml(text: string, isSecret: SecretTest, hint = SECRET_NA
   }
 
   yield* findInComments(text, comments, parents, undefined, isSecret);
+}
+
+/** In `password: *shared`, the secret is the value that has the anchor, whatever its own name. */
+export function* findAnchoredSecrets(text: string, secrets: readonly SecretSpan[]): Generator<FoundSecret> {
+  const aliases = secrets.flatMap(({ start, end }) => [...text.slice(start, end).matchAll(ALIAS)]);
+  const names = new Set(aliases.map(([, name]) => name));
+  if (names.size === 0) return;
+
+  const parents: Parent[] = [];
+  for (const line of readLines(text, /&/, () => parents.length === 0)) {
+    if (line.commentColumn !== null) continue;
+
+    closeParents(parents, line.indent);
+    const [anchor = '', name = ''] = matchAt(ANCHOR, text, line.valueStart) ?? [];
+    if (parents.at(-1)?.hasValue) {
+      yield locateWholeLine(text, line);
+    } else if (parents.length > 0) {
+      yield* visitSetting(text, line, parents, () => true);
+    } else if (names.has(name)) {
+      const valueStart = line.valueStart + anchor.length;
+      const startsBlock = /[|>]/.test(text.charAt(valueStart));
+      if (line.hasValue && !startsBlock) yield locateScalar(text, valueStart);
+      parents.push({ indent: line.indent, name, hasValue: line.hasValue });
+    }
+  }
 }
 
 /** Skips empty lines. While `isIdle`, only a secret name matters, so it also skips the lines without a hint. */
