@@ -12,9 +12,12 @@ const SECRET_WORDS = [
   /(?:api|app|auth|priv|private|access|account|secret|encrypt|encryption|aes|sign|signing|master|shared|licen[cs]e)key/,
 ];
 const SECRET_WORD = new RegExp(`(?:${SECRET_WORDS.map(({ source }) => source).join('|')})\\d{0,3}$`);
-/** Matches the parent in `api-keys.ann` or `jwt.key.current`. In Kafka's `key.converter`, the key is that of a record. */
+/**
+ * Matches the parent in `api-keys.ann` or `jwt.key.current`. In Kafka's `key.converter`, the key is that of a record.
+ * The kind may end a longer word, as in `oauth.key.a` or `codesign.key.a`, but `design` and `assign` sign nothing.
+ */
 const PARENT_KEY =
-  /(?:api|app|auth|access|private|master|shared|licen[cs]e|sign|signing|encrypt|encryption|aes|rsa|hmac|jwt)[._-]?keys?[._](?!store)\w/i;
+  /(?:api|app|auth|access|private|master|shared|licen[cs]e|(?<!\bde|\bas)sign(?:ing)?|encrypt|encryption|aes|rsa|hmac|jwt)[._-]?keys?[._](?!store)\w/i;
 
 /** Turns `jwt.tokenHead` and `JWT_TOKEN_HEAD` into `jwt token head`. */
 export const toWords = (name: string): string =>

@@ -61,6 +61,7 @@ test.each([
   'shared: &s «x y» # note\nport: &p 1\ndb:\n  password: «*s»\n  port: *p',
   'a: &a\n  user: «x»\nb: &b |\n  «y»\nc:\n- &c "«z»"\n- d\ncredentials: «*a»\ntokens: «[*b, *c]»',
   'a: &s-1 x\nb: *s-1\npassword: «*s»',
+  'design.key.x=a\nui.assign.keys.y=b\nsign.key.x=«c»\ncodesign.key.x=«d»\noauth.key.x=«e»',
   'token.one-time=«123456»\ntoken.head-count=«x»\ntoken.expire-time=30m\ntoken.size=32',
   'auth: sso:8443\nzk.auth: «app:123456»\nauth: «app:1234x»\ndigest: «app:1234»',
   'secrets:\n  token-type: «x»\n  count: «5»',
