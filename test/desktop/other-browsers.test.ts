@@ -77,7 +77,7 @@ for (const name of ['firefox', 'webkit'] as const)
       await browser.open(parsePrintedUrl(serve.out())!);
       await browser.run(COLLECT_ERRORS);
       expect(await browser.run('return isSecureContext')).toBe(false);
-      await browser.click('table button', 'orders');
+      await browser.click('[role=table] button', 'orders');
       await browser.waitFor('[aria-label="Connection status"]', 'Connected');
       await browser.waitFor('.view', 'Outstanding requests');
       // Only a real click moves the keyboard from the address bar to the page. This one lands below the tree's rows.
