@@ -215,6 +215,22 @@ test('an undo that can overwrite a value only after restoring the ACL keeps that
   expect(read('/t/b')).toMatchObject({ value: 'later', acl: 'world:anyone:ra' });
 });
 
+test.each([
+  ['stay if an old value is denied', true, 'added'],
+  ['are removed if that ACL permits the old value', false, undefined],
+])('the created znodes of an undo that restores an ACL last %s', async (_name, isDenied, added) => {
+  const source = { '/t/a': '', '/t/a/added': 'added', '/t/a/locked': 'new', '/t/a/x': 'new' };
+  const target = { '/t/b': '', '/t/b/locked': 'old', '/t/b/x': 'old' };
+  const { address, setAcl, undo, findNewest, read } = await startSite({ ...source, ...target });
+  await setAcl('/t/a/locked', 'world:anyone:ra');
+  const copy = ['copy', address, '/t/a', address, '/t/b', '--policy', 'overwrite', '--accept-acl', '--yes'];
+  expect(await runCommand(copy)).toMatchObject({ code: 0 });
+  if (isDenied) await setAcl('/t/b/x', 'world:anyone:ra');
+
+  expect((await undo((await findNewest()).id)).succeeded).toBe(!isDenied);
+  expect([read('/t/b/locked')?.value, read('/t/b/added')?.value]).toEqual(['old', added]);
+});
+
 test('a znode that the console has deleted with a hidden ACL gets a substitute only on request', async () => {
   const { address, setAcl, findNewest, read } = await startSite({ '/t/a': 'a' });
   await setAcl('/t/a', `world:anyone:r,${BOB_DIGEST_ID}:cdrwa`);

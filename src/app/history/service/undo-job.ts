@@ -45,7 +45,7 @@ type JobContext = UndoContext & { readonly undo: PlannedUndo };
  * An undo step can fail for one of these reasons because an ACL has not been restored yet. Such a step is retried after
  * the ACLs are restored.
  */
-const ACL_DEPENDENT_REASONS = ['NoAuth', 'parentMissing', 'hasChildren', 'sourceNotRestored', 'exists'];
+const ACL_DEPENDENT_REASONS = ['NoAuth', 'parentMissing', 'hasChildren', 'sourceNotRestored', 'writesFailed', 'exists'];
 
 /** Creates an undo job. It does nothing until `run` is called. */
 export const createUndoJob = (request: UndoJobRequest, deps: UndoJobDeps): JobHandle => new UndoJob(request, deps);
@@ -59,7 +59,8 @@ class UndoJob extends UndoRun<UndoJobRequest> {
   /** For each parent that was missing, whether it may exist now. */
   readonly #parents = new Map<string | null, Promise<boolean>>();
   readonly #missingOriginals = new Set<number>();
-  #hasFailedWrites = false;
+  /** The entries whose last attempt keeps the created znodes, also those that wait for a retry. */
+  readonly #failedWrites = new Set<number>();
   #hasSkipped = false;
   #hasReachedEnd = false;
   /**
@@ -237,7 +238,7 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     if (!isPending(index)) return this.#finishEntry(context, entry, createUndoSuccessOutcome('same'));
 
     const isOriginalMissing = this.#missingOriginals.size > 0 || plan.damaged > 0;
-    const kept = keepZnode(context, entry, { isOriginalMissing, hasFailedWrites: this.#hasFailedWrites });
+    const kept = keepZnode(context, entry, { isOriginalMissing, hasFailedWrites: this.#failedWrites.size > 0 });
     const outcome = kept ?? (await this.#undoWithParents(context, withSubstituteAcl(context.substituteLogin, image)));
     await context.temporaryAcls.takeOver(this.endpoint, image);
     this.#trackOutcome(entry, outcome);
@@ -255,6 +256,9 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     if (image.action === 'setAcl') this.#pendingAcls[isDeferred ? 'add' : 'delete'](image.path);
     if (image.action === 'setData' && !isDeferred && outcome.reason === 'changed') this.#laterValues.add(image.path);
 
+    const hasFailed = !isDeferred && !isUncounted(image, outcome) && keepsCreatedZnodes(image, outcome);
+    this.#failedWrites[hasFailed ? 'add' : 'delete'](index);
+
     if (!holdsOriginal(entry)) return;
     if (!isDeferred && didUndoRestoreZnode(outcome)) this.#missingOriginals.delete(index);
     else this.#missingOriginals.add(index);
@@ -269,7 +273,6 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     if (isIgnored) return;
 
     this.#hasSkipped ||= outcome.action === 'leave' && outcome.reason !== 'ephemeral';
-    this.#hasFailedWrites ||= keepsCreatedZnodes(image, outcome);
     if (image.action === 'delete') this.#noteCounter(context.undo, index, image, outcome);
     this.reportEntry(image, context.temporaryAcls.noteRepair(image, outcome));
   }
