@@ -3,6 +3,7 @@
 import { DOMWrapper } from '@vue/test-utils';
 import { describe, expect, test, vi } from 'vitest';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import { startTransfer } from '#app/tree/view/stores/paste.ts';
 import { click, fill, waitFor, waitForText } from './support/controls.ts';
 import {
@@ -45,6 +46,8 @@ const ZNODES: Znodes = {
   'shop/toml': both((host) => `[db]\nurl = "${host}"\n`),
   'shop/hocon': both((host) => `db {\n  url = "${host}"\n}\n`),
   'shop/host': both((host) => host),
+  'shop/db': ['', ''],
+  'shop/db/url': both((host) => host),
   'shop/new': ['', null],
   'shop/new/app': ['db.url=STAGING\n', null],
   'shop/old': [null, 'db.url=PROD\n'],
@@ -118,6 +121,16 @@ test('a cleared znode warns of a marked setting only if its checkbox would chang
   expect(listSelected()).toEqual([]);
   expect(findRow('app').text()).not.toContain('marked setting');
   expect(findRow('xml').text()).toContain('If selected: affects a marked setting');
+});
+
+test('a znode that is one choice warns of the marked setting in it', async () => {
+  const sides = await createSides({ app: ZNODES['shop/properties']! }, setup);
+  const { connectionId } = sides;
+  const options = { policy: 'overwrite', acl: true, ephemerals: false } as const;
+  useReviewsStore().open({ work: { kind: 'move', from: sides.a, connectionId, path: '/b', ...options } });
+  await showReview(sides);
+  expect(listSelected()).toEqual([]);
+  expect(findRow('app').text()).toContain('If selected: affects a marked setting');
 });
 
 test('Select all is no consent, even if it finds only one row', async () => {

@@ -108,7 +108,8 @@ class IgnoredFieldsPass implements WritePassHooks {
     const fields = this.#matcher.listAll(path);
     const text = decodeValueForTextEditing(data)?.text;
     const finder = text === undefined ? null : yield* FieldFinder.read(text, chooseSyntaxName(absolutePaths));
-    return finder === null ? findInWholeValues(path, fields, [data]) : fields.filter(({ key }) => finder.has(key));
+    if (finder === null) return findMarksInValues(fields, absolutePaths, [data], false);
+    return fields.filter(({ key }) => finder.has(key));
   }
 }
 
@@ -123,7 +124,7 @@ export function* keepIgnoredSettings(
   const { settings } = yield* listSettings(target, source, toMaskedZnode(change));
   if (settings === undefined) {
     if (fields.some(({ key }) => key === ANY_KEY)) return { data: target, changed: [] };
-    return { changed: findInWholeValues(path, fields, [target, source]) };
+    return { changed: findMarksInValues(fields, absolutePaths, [target, source], false) };
   }
 
   // A key that only the source has would get its placeholder, so it stays a hazard.
@@ -138,13 +139,3 @@ export function* keepIgnoredSettings(
 }
 
 const toVersion = (record: NodeRecord | null): string => (record === null ? '' : getZnodeVersionKey(record));
-
-/** Where each setting is a znode, `db/password` is the setting `db.password`, although its value names no key. */
-function findInWholeValues(
-  path: string,
-  fields: readonly IgnoredField[],
-  values: readonly (Uint8Array | null)[],
-): MarkedChange[] {
-  const dotted = `.${path.replaceAll('/', '.')}`;
-  return [...fields.filter(({ key }) => dotted.endsWith(`.${key}`)), ...findMarksInValues(fields, values, false)];
-}

@@ -24,16 +24,22 @@ export function findMarkedSettings(marks: readonly IgnoredField[], settings: rea
 }
 
 /**
- * Judges values that cannot be listed by setting.
+ * Judges values that cannot be listed by setting. Where each setting is a znode, `db/password` is the setting
+ * `db.password`, although its value names no key.
  *
  * @param isOpaque Whether only a custom format can decode them.
  */
 export function findMarksInValues(
   marks: readonly IgnoredField[],
+  absolutePaths: readonly string[],
   values: readonly (Uint8Array | null | undefined)[],
   isOpaque: boolean,
 ): MarkedChange[] {
   if (marks.some(({ key }) => key === ANY_KEY)) return [{ key: ANY_KEY }];
+
+  const dottedPaths = absolutePaths.map((path) => path.replaceAll('/', '.'));
+  const named = marks.find(({ key }) => dottedPaths.some((path) => path.endsWith(`.${key}`)));
+  if (named !== undefined && values.some((data) => data?.length)) return [{ key: named.key }];
 
   const texts = values
     .filter((data): data is Uint8Array => data != null && data.length > 0)

@@ -21,7 +21,7 @@ function findMarked({ path, absolutePaths, a, b }: ComparedValues, { settings }:
 
   const isOpaque = rules.hasCustomFormat(absolutePaths);
   return settings === undefined || isOpaque
-    ? findMarksInValues(marks, [a?.data, b?.data], isOpaque)
+    ? findMarksInValues(marks, absolutePaths, [a?.data, b?.data], isOpaque)
     : findMarkedSettings(marks, settings);
 }
 

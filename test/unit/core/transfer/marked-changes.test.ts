@@ -36,6 +36,9 @@ test.each<[string, string, Value, Value, string[]]>([
   ['an empty new znode', 'db.url', '', null, []],
   ['binary data', 'db.url', new Uint8Array([0, 1, 2]), new Uint8Array([0, 1, 3]), ['db.url?']],
   ['a plain value', 'db.url', '1', '2', []],
+  ['a znode that is the setting', 'b.app', '1', '2', ['b.app']],
+  ['a znode whose name only ends like it', 'pp', '1', '2', []],
+  ['an empty znode of that name', 'app', '', null, []],
   ['a marked plain value', '*', '1', '2', ['*']],
 ])('%s, with the mark %s', (_, key, a, b, expected) => {
   expect(findMarked(key, a, b)).toEqual(expected);

@@ -136,7 +136,8 @@ export function describeRowEffect(row: CompareRow, context: EffectContext): RowE
 
   const { list, source, hasChanged } = context;
   const leaves = list.selected.value.get(row.path);
-  const planned = leaves === undefined && row.parts.length > 0 ? omitMarkWarning(context.planned) : context.planned;
+  const hasChoices = row.parts.some(({ isDetail }) => !isDetail);
+  const planned = leaves === undefined && hasChoices ? omitMarkWarning(context.planned) : context.planned;
   const settings = leaves?.some(({ kind }) => kind === 'formatting')
     ? []
     : (leaves ?? []).flatMap((each) => each.setting ?? []);
