@@ -38,6 +38,12 @@ describe('a bulk edit', () => {
     await waitFor(() => expect([read('/b/n2'), read('/b/n9')]).toEqual(['db-8', VALUES.n9]));
   });
 
+  test('says which masked settings change', async () => {
+    await openBulkEdit({ app: 'port=80\npassword=hunter80\n' }, '80', '90');
+    await waitFor(() => expect(listNames()).toEqual(['/b/app', 'port', 'password']));
+    expect(listRows().map((row) => row.textContent.includes('Secret differs'))).toEqual([false, false, true]);
+  });
+
   test.each([
     ['password=hunter2\n', 'nt', 'x'],
     ['password=hunter2\nb=1\n', 'password', 'pin'],

@@ -72,6 +72,8 @@ const list = computed(() => ({ rows, ...(excluded && selection) }));
 
 function describeRow(row: CompareRow) {
   if (row.kind === 'znode') return describe(getChange(row));
+  // A mask would hide that a replacement has also matched inside a secret.
+  if (row.setting?.secretDiffers) return { text: t('compare.secretDiffers'), tone: 'text-warning' };
   return { text: row.kind === 'formatting' ? t('compare.formatting') : '', tone: 'muted' };
 }
 const notes = computed((): NoteColumn[] => [
