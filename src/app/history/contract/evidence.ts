@@ -47,6 +47,8 @@ const OwnWriteSchema = v.object({
   change: ZnodeChangeKindSchema,
   czxid: Int64Schema,
   replacedVersion: v.number(),
+  /** The time at which the replaced value was written. */
+  replacedMs: v.number(),
   atMs: v.number(),
 });
 export type OwnWrite = v.InferOutput<typeof OwnWriteSchema>;

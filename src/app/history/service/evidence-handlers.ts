@@ -42,7 +42,8 @@ async function listOwnWrites(journal: UndoJournal, { connection, path, signal }:
         if (!isInSubtree(written, path)) continue;
 
         const replacedVersion = action === 'setAcl' ? stat.aversion : stat.version;
-        writes.push({ path: toRelativePath(path, written), change: action, czxid: stat.czxid, replacedVersion, atMs });
+        const replaced = { czxid: stat.czxid, replacedVersion, replacedMs: Number(stat.mtime) };
+        writes.push({ path: toRelativePath(path, written), change: action, ...replaced, atMs });
       }
     } catch (error) {
       // The changes of a damaged record only lack their label.

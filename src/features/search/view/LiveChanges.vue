@@ -32,7 +32,7 @@ onBeforeUnmount(() => walk.stop());
 
 function describe({ change, stat, mayHaveLostChildren }: LiveChangeRow): string {
   const created = t(stat.ephemeralOwner === 0n ? 'changesSince.kinds.create' : 'changesSince.live.ephemeral');
-  // The time and the author are those of the last write, which need not be the creation.
+  // The time is that of the last write, which need not be the creation.
   const isModified = change === 'created' ? stat.version > 0 : change === 'modified';
   return [
     ...(change === 'created' ? [created] : []),
@@ -45,7 +45,7 @@ const columns = computed((): VirtualTableColumn<LiveChangeRow>[] => {
   const author = {
     key: 'author',
     label: t('changesSince.columns.author'),
-    text: ({ isOwn }: LiveChangeRow) => (isOwn ? t('changesSince.own') : ''),
+    text: (row: LiveChangeRow) => (row.author === null ? '' : t(`changesSince.${row.author}`)),
   };
   return [
     { key: 'path', label: t('changesSince.columns.path'), path: (row) => row.path },
@@ -56,7 +56,7 @@ const columns = computed((): VirtualTableColumn<LiveChangeRow>[] => {
       label: t('changesSince.columns.time'),
       text: ({ change, stat }) => (change === null ? t('common.unknown') : formatChangeTime(Number(stat.mtime))),
     },
-    ...(rows.value?.some(({ isOwn }) => isOwn) ? [author] : []),
+    ...(rows.value?.some((row) => row.author !== null) ? [author] : []),
   ];
 });
 const isComplete = computed(() => state.counts.unreadable === 0 && state.counts.unlistedPath === undefined);

@@ -28,6 +28,21 @@ export function matchOwnWrites(before: Versions | null, now: Versions | null, wr
   return { own, isAllOwn: ownCount > 0 && ownCount === deletionsAndCreations + updates };
 }
 
+/**
+ * Does the same for the values since a time, without an earlier state. Only a write that has replaced an older value
+ * shows which version the znode had then. Otherwise another client has written before the user.
+ */
+export function matchOwnWritesSince(sinceMs: number, now: Stat, writes: readonly OwnWrite[] = []) {
+  const current = { ...now, aversion: 0 };
+  if (now.ctime >= sinceMs) return matchOwnWrites(null, current, writes);
+
+  const own = writes.filter(({ change, czxid }) => change === 'setData' && czxid === now.czxid);
+  const olderVersions = own.filter(({ replacedMs }) => replacedMs < sinceMs).map((each) => each.replacedVersion);
+  const version = olderVersions.reduce((a, b) => Math.max(a, b), 0);
+  const recent = own.filter(({ atMs, replacedMs }) => Math.max(atMs, replacedMs) >= sinceMs);
+  return matchOwnWrites({ ...current, version }, current, recent);
+}
+
 /** Returns the time of the value's last change, if the value is what differs. */
 export function getModifiedMs({ action, differences, stats }: Difference): number | null {
   const isModified = action === 'create' || differences.includes('data');

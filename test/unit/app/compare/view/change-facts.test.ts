@@ -1,7 +1,7 @@
 /** Tests which changes are labelled as the user's own, and which are folded as earlier than the chosen time. */
 
 import { expect, test } from 'vitest';
-import { isEarlierChange, matchOwnWrites } from '#app/compare/view/changes/change-facts.ts';
+import { isEarlierChange, matchOwnWrites, matchOwnWritesSince } from '#app/compare/view/changes/change-facts.ts';
 import type { OwnWrite } from '#app/history/contract/evidence.ts';
 import type { TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
 import type { Stat } from '#core/model/stat.ts';
@@ -12,6 +12,7 @@ const write = (change: OwnWrite['change'], replacedVersion = 0, czxid = 1n): Own
   change,
   czxid,
   replacedVersion,
+  replacedMs: 0,
   atMs: 0,
 });
 
@@ -26,6 +27,22 @@ test.each([
   ['only the deletion before a recreation', at(1), at(0, 0, 2n), [write('delete', 1)], 'some'],
 ])('a journal with %s', (_name, before, now, writes, share) => {
   const { own, isAllOwn } = matchOwnWrites(before, now, writes);
+  expect([own.length > 0, isAllOwn]).toEqual([share !== 'none', share === 'all']);
+});
+
+const set = (version: number, replacedMs: number, atMs = 150) => ({ ...write('setData', version), replacedMs, atMs });
+
+test.each([
+  ['its only write', 0n, [set(2, 50)], 'all'],
+  ['both writes', 0n, [set(1, 50), set(2, 120)], 'all'],
+  ['the write after another client’s', 0n, [set(2, 120)], 'some'],
+  ['that write, and one before the time', 0n, [set(0, 0, 50), set(2, 120)], 'some'],
+  ['the write before another client’s', 0n, [set(1, 50)], 'some'],
+  ['only a write before the time', 0n, [set(1, 20, 50)], 'none'],
+  ['the writes, but not the creation', 110n, [set(0, 110), set(1, 120), set(2, 130)], 'some'],
+  ['the writes and the creation', 110n, [write('create'), set(0, 110), set(1, 120), set(2, 130)], 'all'],
+])('since 100 and without an earlier state, a journal with %s', (_name, ctime, writes, share) => {
+  const { own, isAllOwn } = matchOwnWritesSince(100, { ...at(3), ctime } as Stat, writes);
   expect([own.length > 0, isAllOwn]).toEqual([share !== 'none', share === 'all']);
 });
 
