@@ -44,8 +44,6 @@ import {
 /** In a narrower view, the controls would wrap and take the height of the rows, so they are more compact. */
 const MIN_WIDE_PX = 680;
 const MIN_ROWS_FOR_PATH_FILTER = 8;
-/** Reading one znode from a file scans the whole file, so the table shows no values for larger files. */
-const MAX_FILE_NODES_FOR_VALUES = 2_000;
 
 const {
   job,
@@ -134,12 +132,9 @@ const cutText = computed(() =>
   isCut.value ? t('compare.truncated', { n: number(MAX_LOADED_DIFFERENCES) }) : undefined,
 );
 const listedJobId = computed(() => loaded.value?.jobId ?? '');
-const readsValues = computed(
-  () => job.nodes <= MAX_FILE_NODES_FOR_VALUES || sides.every(({ source }) => source.kind === 'live'),
-);
 const readValues = computed(() => {
   const jobId = listedJobId.value;
-  return readsValues.value ? ({ path }: CompareRow) => jobs.difference(jobId, path) : undefined;
+  return ({ path }: CompareRow) => jobs.difference(jobId, path);
 });
 
 const isOpen = ({ source }: ComparisonSide): boolean =>

@@ -6,8 +6,6 @@ import type { CompareRow } from './compare-rows.ts';
 import { choosePathForMasks, isSecretOnAnySide, type ComparisonSide } from './compare-sides.ts';
 import { summarizeDifference, type ZnodePair, type ZnodeSummary } from './difference-summary.ts';
 
-/** Each row of a file is found by reading that file again. */
-const MAX_CONCURRENT_FILE_READS = 3;
 const MAX_CACHED_SUMMARIES = 500;
 const UNKNOWN = { a: { kind: 'unknown' }, b: { kind: 'unknown' } } as const;
 
@@ -43,9 +41,8 @@ export function useDifferenceSummaries(
 
   function readNext(): void {
     const rows = isDisposed ? [] : visibleRows();
-    const isLive = sides().every(({ source }) => source.kind === 'live');
     for (const row of rows) {
-      if (inFlight.size >= (isLive ? rows.length : MAX_CONCURRENT_FILE_READS)) return;
+      if (inFlight.size >= rows.length) return;
       if (!summaries.has(row.id) && !inFlight.has(row.id)) void read(row);
     }
   }

@@ -5,6 +5,7 @@ import type { ConnectionsService } from '../../connections/service/connections-s
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { NodeSourceRegistry } from '../../sources/service/source-registry.ts';
+import { FileZnodeReader } from './file-znode-reader.ts';
 import { readZnodeFromBothJobSides } from './node-difference.ts';
 import { checkExportTarget, readExportFileMetadata, suggestExportFileName } from './export-info.ts';
 import type { JobService } from './job-service.ts';
@@ -35,6 +36,7 @@ export function createJobHandlers(
   ports: PlatformAdapters,
 ): CommandHandlersFor<JobCommandName> {
   const { files, tools } = ports.transfer;
+  const fileZnodes = new FileZnodeReader(files, tools);
   return {
     ...createPlanHandlers(service, sources, ports),
     'jobs.read': async ({ work, dryRun, nodesPerSecondMax = null }) => {
@@ -60,7 +62,7 @@ export function createJobHandlers(
     'jobs.items': ({ jobId, actions, from, count, order }) => service.items(jobId, actions, from, count, order),
     'jobs.difference': async ({ jobId, path }, { signal }) =>
       readZnodeFromBothJobSides(
-        { connections, files, tools, opened: sources.files, clock: ports.clock, plans: service.plans },
+        { connections, files, fileZnodes, opened: sources.files, clock: ports.clock, plans: service.plans },
         await service.get(jobId),
         path,
         signal,

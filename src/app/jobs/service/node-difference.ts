@@ -8,22 +8,19 @@ import { readNodeWithDataAndAcl, toZnodeDetails } from '../../shared/service/zno
 import type { ExportFileSystem } from '../../shared/service/ports.ts';
 import type { OpenFileRegistry } from '../../sources/service/opened-files.ts';
 import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
-import { toPropertyName } from '#core/transfer/config-files/keys.ts';
-import { validateExportFile } from '#core/transfer/format/open.ts';
 import { toSourcePath } from '#core/transfer/mapped-subtrees.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
-import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
-import type { NodeRecord } from '#core/transfer/record.ts';
 import type { Clock } from '#core/base/clock.ts';
 import { TimeSlicer } from '#core/tasks/time-slicer.ts';
 import { copyStoredSettings } from '#core/transfer/values/copy-settings.ts';
+import type { FileZnodeReader } from './file-znode-reader.ts';
 import type { OpenPlans } from './open-plans.ts';
 import { predictPlannedData } from './review-plans.ts';
 
 export interface ZnodeDiffDeps {
   readonly connections: ConnectionsService;
   readonly files: ExportFileSystem;
-  readonly tools: TransferPlatformUtils;
+  readonly fileZnodes: FileZnodeReader;
   readonly opened: OpenFileRegistry;
   readonly clock: Clock;
   readonly plans: OpenPlans;
@@ -112,20 +109,10 @@ async function readLive(
 }
 
 async function readFromFile(
-  { files, tools }: ZnodeDiffDeps,
-  { file: entered, config }: Extract<TransferSourceOrTarget, { kind: 'file' }>,
+  { fileZnodes }: ZnodeDiffDeps,
+  side: Extract<TransferSourceOrTarget, { kind: 'file' }>,
   path: string,
 ): Promise<TransferZnodeDetails | null> {
-  const file = resolveEnteredPath(files, entered);
-  // Accept the export file even if it was edited after the export, because the job has already accepted this file.
-  const checked = await validateExportFile({ ...files.input(file), edited: true, config }, tools, () => undefined);
-  // The job has moved each key of a configuration file to the znode with the same property name.
-  const toKey = config === undefined ? String : toPropertyName;
-  let parent: NodeRecord | undefined;
-  for await (const batch of checked.records()) {
-    const found = batch.find((record) => record.implied !== true && toKey(record.path) === toKey(path));
-    if (found !== undefined) return toZnodeDetails(found);
-    parent ??= batch.find((record) => record.path === path);
-  }
-  return parent === undefined ? null : toZnodeDetails(parent);
+  const record = await fileZnodes.read(side, path);
+  return record === undefined ? null : toZnodeDetails(record);
 }
