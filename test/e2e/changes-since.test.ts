@@ -254,6 +254,31 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await captureScreenshot(page, 'changes-narrow');
   });
 
+  test('without ADMIN, the version of an ACL tells whether its hidden hashes were changed', async () => {
+    const toAcl = (hash: string) => [
+      { ...OPEN, perms: 3 },
+      { perms: 31, scheme: 'digest', id: `app:${hash}` },
+    ];
+    const owner = { perms: 31, scheme: 'auth', id: '' };
+    await suite.other.run("zk.add_auth('digest', 'owner:secret')");
+    await suite.other.create('/hidden');
+    for (const name of ['rotated', 'both', 'edited', 'quiet'])
+      await suite.other.create(`/hidden/${name}`, 'old', { acl: [...toAcl('old'), owner] });
+    const { page, app } = await suite.open();
+    await takeSnapshot(await app.api(), '/hidden');
+    const sinceMs = await markTime();
+    for (const name of ['rotated', 'both']) await suite.other.setAcl(`/hidden/${name}`, [...toAcl('new'), owner]);
+    for (const name of ['both', 'edited']) await suite.other.set(`/hidden/${name}`, 'new');
+
+    await ui.clickTreeRowMenuItem(page, '/hidden', 'Changes since…');
+    await enterTime(page, sinceMs);
+    const expected = [/^both\s+Data, ACL/, /^edited\s+Data\s/, /^rotated\s+ACL/];
+    await ui.retryUntilPasses(async () =>
+      expect(await readRows(page, 'Differences')).toEqual(expected.map((row) => expect.stringMatching(row))),
+    );
+    expect(await getView(page).getByText('could not be compared').count()).toBe(0);
+  });
+
   test('a viewer gets the live stats after seeing their cost, and nothing else', async () => {
     await createConfig('/viewed');
     const env = { ZOOSCOPE_VIEWER_TOKEN: 'viewer-31b7e9a4c6d2058f', ZOOSCOPE_KEYCHAIN: 'no' };

@@ -211,7 +211,7 @@ export type JobSpec =
       readonly compareValues?: ValueComparer | undefined;
       /** Whether each difference has its `versions`. */
       readonly listsVersions?: true | undefined;
-      /** Whether each difference has its `stats`. */
+      /** Whether `a` is an earlier state of `b`. Each difference then has its `stats`, which also judge hidden ACLs. */
       readonly listsStats?: boolean | undefined;
     };
 

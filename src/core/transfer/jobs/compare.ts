@@ -12,7 +12,7 @@ import { checkExclusions } from '../exclusion-check.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { markOmittedZnodes } from '../omitted-znodes.ts';
 import { getSubtreeRoot, openSubtreeForReading, type OpenedSubtree } from '../read-subtree.ts';
-import { compareNodeRecords, type NodeComparisonRules, type NodeRecord } from '../record.ts';
+import { compareNodeRecords, type NodeComparison, type NodeComparisonRules, type NodeRecord } from '../record.ts';
 import { assertComparable } from '../redaction/guard.ts';
 import type { TransferJobRun } from '../run.ts';
 import { SiblingTracker } from '../sibling-tracker.ts';
@@ -58,7 +58,8 @@ export async function runCompareJob(
   run.begin('running', total);
 
   const kinds = left.source.kinds && right.source.kinds;
-  const comparer = new ZnodePairComparator({ kinds, acl: acl && left.source.acls && right.source.acls });
+  const comparesAcls = acl && left.source.acls && right.source.acls;
+  const comparer = new ZnodePairComparator({ kinds, acl: comparesAcls }, listsStats);
   const roots = [getOriginalRoot(a, left), getOriginalRoot(b, right)] as const;
   const counterRules = {
     areRevealed: revealsCounters(run, a) && revealsCounters(run, b),
@@ -182,10 +183,13 @@ function addFileNameToError(side: SubtreeRef, error: unknown): unknown {
 /** Compares pairs of znodes, which must be passed in traversal order. */
 export class ZnodePairComparator {
   readonly #rules: NodeComparisonRules;
+  readonly #isOneTree: boolean;
   #skipBelow: string | null = null;
 
-  constructor(rules: NodeComparisonRules) {
+  /** @param isOneTree Whether the sides are two states of one tree, so that their versions can be compared. */
+  constructor(rules: NodeComparisonRules, isOneTree = false) {
     this.#rules = rules;
+    this.#isOneTree = isOneTree;
   }
 
   /**
@@ -213,12 +217,24 @@ export class ZnodePairComparator {
     } as const;
     if (a === null) return { ...item, action: b === null ? 'same' : 'create' };
     if (b === null) return { ...item, action: a.implied === true ? 'same' : 'remove' };
-    const { differences, hasHiddenAcl, warnings } = compareNodeRecords(a, b, this.#rules);
+    const { differences, hasHiddenAcl, warnings } = this.#compareRecords(a, b);
     if ((a.implied === true || b.implied === true) && (a.data?.length ?? 0) + (b.data?.length ?? 0) > 0)
       return { ...item, action: 'same', warnings: ['dataNotCompared'] };
     const reason = a.changed || b.changed ? 'changed' : hasHiddenAcl ? 'aclMasked' : null;
     const action = differences.length === 0 ? 'same' : 'change';
     return { ...item, differences, reason, action, ...(warnings && { warnings }) };
+  }
+
+  /** The hashes of an ACL may be hidden, but its version tells whether it was set between two states of a znode. */
+  #compareRecords(a: NodeRecord, b: NodeRecord): NodeComparison {
+    const compared = compareNodeRecords(a, b, this.#rules);
+    const { differences, hasHiddenAcl } = compared;
+    if (!this.#isOneTree || !hasHiddenAcl || differences.includes('acl')) return compared;
+    if (a.stat === null || a.stat.czxid !== b.stat?.czxid) return compared;
+
+    return a.stat.aversion === b.stat.aversion
+      ? compareNodeRecords(a, b, { ...this.#rules, acl: false })
+      : { differences: [...differences, 'acl'], hasHiddenAcl };
   }
 }
 
