@@ -402,7 +402,14 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await getDifferenceRow(page, 'vault').getByText('Not compared').waitFor();
     await getView(page).getByRole('alert').getByText(`: ${root}.`).waitFor();
     await page.getByRole('checkbox', { name: 'Select all differences' }).click();
-    await getView(page).getByRole('button', { name: 'Restore 1 znode', exact: true }).click();
+    const restore = getView(page).getByRole('button', { name: 'Restore 1 znode', exact: true });
+    await restore.waitFor();
+    await page.setViewportSize({ width: 820, height: 640 });
+    await ui.retryUntilPasses(async () => {
+      const [button, view] = await Promise.all([restore.boundingBox(), getView(page).boundingBox()]);
+      expect(button!.y + button!.height).toBeLessThanOrEqual(view!.y + view!.height);
+    });
+    await restore.click();
     await ui.retryUntilPasses(async () => expect(await readText(`${root}/flag`)).toBe('on'));
     expect(await readText(`${root}/vault`)).toBe('secret');
 

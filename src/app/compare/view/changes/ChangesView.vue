@@ -131,7 +131,9 @@ function applyTyped(): void {
 }
 
 .changes-view > :deep(.page > .fills) {
+  /* The header and its notes are high, and the button must stay in a small window. */
   flex: 1;
+  min-height: 220px;
 }
 
 .changes-view > :deep(.page > header) {
