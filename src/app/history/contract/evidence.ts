@@ -49,6 +49,8 @@ const OwnWriteSchema = v.object({
   replacedVersion: v.number(),
   /** The time at which the replaced value was written. */
   replacedMs: v.number(),
+  /** Whether its change is running or was killed, so that the write may not have been made. */
+  isUnconfirmed: v.boolean(),
   atMs: v.number(),
 });
 export type OwnWrite = v.InferOutput<typeof OwnWriteSchema>;

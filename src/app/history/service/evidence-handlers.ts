@@ -30,11 +30,11 @@ async function listOwnWrites(journal: UndoJournal, { connection, path, signal }:
   const writes: OwnWrite[] = [];
   for (const operation of await journal.listAll()) {
     const { operationId, atMs, state } = operation;
-    if (atMs < sinceMs - OPERATION_SLACK_MS || state === 'kept' || !operationAffectsPath(operation, path, true))
-      continue;
+    if (atMs < sinceMs - OPERATION_SLACK_MS || !operationAffectsPath(operation, path, true)) continue;
     if (!isOnConnection(operation, { profileId: profile.id, target }) || isOtherTarget(operation.target, target))
       continue;
 
+    const isUnconfirmed = state === 'kept';
     try {
       for await (const { path: written, action, stat } of journal.entries(operationId)) {
         throwIfCancelled(signal);
@@ -43,7 +43,7 @@ async function listOwnWrites(journal: UndoJournal, { connection, path, signal }:
 
         const replacedVersion = action === 'setAcl' ? stat.aversion : stat.version;
         const replaced = { czxid: stat.czxid, replacedVersion, replacedMs: Number(stat.mtime) };
-        writes.push({ path: toRelativePath(path, written), change: action, ...replaced, atMs });
+        writes.push({ path: toRelativePath(path, written), change: action, ...replaced, atMs, isUnconfirmed });
       }
     } catch (error) {
       // The changes of a damaged record only lack their label.

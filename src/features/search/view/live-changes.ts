@@ -1,6 +1,6 @@
 /** Scans a subtree for the changes that its stats reveal. */
 
-import { matchOwnWritesSince } from '#app/compare/view/changes/change-facts.ts';
+import { matchOwnWritesSince, type OwnShare } from '#app/compare/view/changes/change-facts.ts';
 import { listChangeAuthors } from '#app/compare/view/stores/changes.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { toRelativePath } from '#core/model/relative-path.ts';
@@ -8,8 +8,7 @@ import type { LiveChange } from '../contract.ts';
 import type { ScanController } from './scan-controller.ts';
 
 export interface LiveChangeRow extends LiveChange {
-  /** Whether the user has written all values since the time, or some of them. */
-  readonly author: 'own' | 'partlyOwn' | null;
+  readonly author: OwnShare;
 }
 
 /** Returns null if the scan was stopped or has failed. */
@@ -20,9 +19,8 @@ export function scanLiveChanges(walk: ScanController, path: string, sinceMs: num
     walk.state.counts = counts;
 
     return changes.map((znode) => {
-      const matched = matchOwnWritesSince(sinceMs, znode.stat, own.get(toRelativePath(path, znode.path)));
-      if (znode.change === null || matched.own.length === 0) return { ...znode, author: null };
-      return { ...znode, author: matched.isAllOwn ? 'own' : 'partlyOwn' };
+      const { share } = matchOwnWritesSince(sinceMs, znode.stat, own.get(toRelativePath(path, znode.path)));
+      return { ...znode, author: znode.change === null ? null : share };
     });
   });
 }

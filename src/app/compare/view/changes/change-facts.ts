@@ -7,6 +7,9 @@ import type { Stat } from '#core/model/stat.ts';
 type Versions = Pick<Stat, 'czxid' | 'version' | 'aversion'>;
 type Difference = Pick<TransferZnodeResult, 'action' | 'differences' | 'stats'>;
 
+/** How many of a znode's changes the user has made. */
+export type OwnShare = 'own' | 'partlyOwn' | 'perhapsOwn' | null;
+
 /** Each write between two states has raised one version, so the journal can account for them one by one. */
 export function matchOwnWrites(before: Versions | null, now: Versions | null, writes: readonly OwnWrite[] = []) {
   const isSameZnode = before !== null && before.czxid === now?.czxid;
@@ -25,7 +28,13 @@ export function matchOwnWrites(before: Versions | null, now: Versions | null, wr
   const ownCount = new Set(own.map(({ change, replacedVersion }) => `${change} ${replacedVersion}`)).size;
   const deletionsAndCreations = isSameZnode ? 0 : [before, now].filter((each) => each !== null).length;
   const updates = now === null ? 0 : now.version - base.version + now.aversion - base.aversion;
-  return { own, isAllOwn: ownCount > 0 && ownCount === deletionsAndCreations + updates };
+  return { own, share: judgeShare(own, ownCount === deletionsAndCreations + updates) };
+}
+
+function judgeShare(own: readonly OwnWrite[], isComplete: boolean): OwnShare {
+  if (own.length === 0) return null;
+  if (own.some(({ isUnconfirmed }) => isUnconfirmed)) return 'perhapsOwn';
+  return isComplete ? 'own' : 'partlyOwn';
 }
 
 /**

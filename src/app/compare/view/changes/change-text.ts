@@ -61,20 +61,20 @@ const formatLoggedChange = (each: LoggedChange): string =>
 
 function describeChange({ item, path }: CompareRow, authors: ChangeAuthors | null) {
   const logged = authors?.logged.get(path);
-  const { own, isAllOwn } = matchOwnWrites(item.stats?.a ?? null, item.stats?.b ?? null, authors?.own.get(path));
+  const { own, share } = matchOwnWrites(item.stats?.a ?? null, item.stats?.b ?? null, authors?.own.get(path));
   const atMs = findChangeTime(item, own, logged);
   const time = atMs === null ? t('common.unknown') : formatChangeTime(atMs);
 
   const changes = logged?.latest.toReversed() ?? [];
   const isAfterLogs = changes[0] !== undefined && (getModifiedMs(item) ?? 0) > changes[0].atMs;
   const names = [
-    ...(own.length > 0 ? [t('changesSince.partlyOwn')] : []),
+    ...(share === null ? [] : [t(`changesSince.${share}`)]),
     ...(isAfterLogs ? [t('common.unknown')] : []),
     ...new Set(changes.map(formatSession)),
   ];
   return {
     time: logged && logged.count > 1 ? count('changesSince.lastOf', logged.count, { time }) : time,
-    author: isAllOwn ? t('changesSince.own') : names.join('; '),
+    author: share === 'own' ? t('changesSince.own') : names.join('; '),
     details: changes.map(formatLoggedChange).join('\n') || undefined,
   };
 }

@@ -52,6 +52,7 @@ export const changesSinceMessages = {
   lastOf: '{time} (last of {n})',
   own: 'You, in Zooscope',
   partlyOwn: 'Partly you',
+  perhapsOwn: 'Perhaps you',
   server: 'The server',
   showEarlier: 'Show {n} changed before {time}',
   selectHint: 'Select the changes to revert',

@@ -50,6 +50,7 @@ export const changesSinceMessages: TranslationOf<typeof en> = {
   lastOf: '{time}（共 {n} 次）',
   own: '你（通过 Zooscope）',
   partlyOwn: '部分由你修改',
+  perhapsOwn: '可能由你修改',
   server: '服务器',
   showEarlier: '显示 {time} 之前的 {n} 项变更',
   selectHint: '请选择要还原的变更',
