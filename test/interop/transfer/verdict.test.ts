@@ -79,6 +79,30 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
     });
   });
 
+  describe('with a conflict', () => {
+    test.each([
+      ['job', [], 3],
+      ['dry run', ['--dry-run'], 1],
+    ])('lists the hazards of overwriting in a %s', async (_, flags, code) => {
+      await create({ 'a.yml': YAML });
+      await create({ locked: 'old' }, 'world:anyone:r');
+      const before = await read();
+      const command = importFiles({ 'a.yml': 'timeout-ms: [oops\n', locked: 'new' });
+
+      const refused = await runJson([...command, ...flags]);
+      const options = getEnd(refused).hazards?.map(({ option }) => option);
+      expect([refused.code, refused.error, await read()]).toEqual([code, 'Exists', before]);
+      expect(options).toEqual(['--no-check-syntax', '--keep-going']);
+    });
+
+    test('names only the policy if overwriting has no hazard', async () => {
+      await create({ 'a.yml': YAML });
+      const refused = await runJson(importFiles({ 'a.yml': 'retries: 4\n' }));
+      expect([refused.code, getEnd(refused).hazards]).toEqual([3, undefined]);
+      expect(refused.err).toContain('--policy overwrite');
+    });
+  });
+
   describe('that cannot be completed', () => {
     test('writes nothing if a new znode has a hidden parent ACL, unless it keeps going', async () => {
       await create({ changed: 'old' });

@@ -327,7 +327,7 @@ async function writeZnodes(
     if (reused === undefined) await spec.watch?.restart();
     const pass = { counters, mode, readSourceParentLimit: createSourceParentCheck(run, copy) };
     const writing = writeSubtree(run, opened, { ...options, ...pass, differences: reused?.differences });
-    missing = await finishAfter(writing, run.options.dryRun ? copy.exclusions : null);
+    missing = await (run.options.dryRun ? finishPlan(run, copy, writing) : writing);
     await spec.watch?.finish();
   }
 
@@ -391,14 +391,30 @@ function chooseMode({ options, atomicity }: TransferJobRun, { review }: CopySpec
 
 const isConflict = (error: unknown): boolean => error instanceof UsageError && error.code === 'Exists';
 
-/** Checks the exclusions against the paths that a dry run has read. */
-async function finishAfter<T>(pass: Promise<T>, exclusions: ExclusionCheck | null): Promise<T> {
+/** Waits for a plan or a dry run, and checks the exclusions against the paths that it has read. */
+async function finishPlan<T>(run: TransferJobRun, copy: PreparedCopy, pass: Promise<T>): Promise<T> {
   const result = await pass.catch(async (error: unknown) => {
-    if (isConflict(error)) await exclusions?.finish(false);
+    if (isConflict(error)) {
+      await copy.exclusions?.finish(false);
+      await noteHazardsOfOverwrite(run, copy);
+    }
     throw error;
   });
-  await exclusions?.finish(true);
+  await copy.exclusions?.finish(true);
   return result;
+}
+
+/** A conflict ends a command's plan, and advises the policy `overwrite`. The refusal must name the options for that too. */
+async function noteHazardsOfOverwrite(run: TransferJobRun, copy: PreparedCopy): Promise<void> {
+  const { planning, savedPlan } = run.options;
+  if (planning === undefined || savedPlan !== undefined || copy.spec.review !== undefined) return;
+
+  const spec = { ...copy.spec, policy: 'overwrite' } as const;
+  const options = { ...copy.options, policy: spec.policy, valueChecks: createValueChecks(spec, copy.opened) };
+  const pass = { mode: { kind: planning }, readSourceParentLimit: createSourceParentCheck(run, copy) };
+  const dryRun = run.createDryRun(() => undefined, true);
+  await planWrites(dryRun, { ...copy, spec, options }, pass);
+  run.hazards.add(dryRun.hazards.findings);
 }
 
 /**
@@ -459,7 +475,7 @@ async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<Check
 }
 
 async function makePlan(run: TransferJobRun, copy: PreparedCopy, readsEnsemble: boolean) {
-  const { spec, opened, exclusions } = copy;
+  const { spec, opened } = copy;
   run.begin('checking', opened.nodesTotal);
 
   const recorder = new DifferenceRecorder(spec.to.path);
@@ -477,11 +493,12 @@ async function makePlan(run: TransferJobRun, copy: PreparedCopy, readsEnsemble: 
     readSourceParentLimit: createSourceParentCheck(run, copy),
   } as const;
   // The job ends with the plan's error. Its report must also name the conflict, and the hazards that were found.
-  const planned = await finishAfter(planWrites(dryRun, copy, pass), exclusions).finally(() => {
+  const planning = planWrites(dryRun, copy, pass).finally(() => {
     dryRun.report.flush();
     if (conflict !== undefined) run.report.add(conflict);
     run.hazards.add(dryRun.hazards.findings);
   });
+  const planned = await finishPlan(run, copy, planning);
   planned.finishPass();
 
   const differences = recorder.finish();
