@@ -79,6 +79,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
     });
   });
 
+  describe('of a console script', () => {
+    const runLine = (line: string, ...flags: string[]) => run(['sh', world.address, ...flags, '-c', line]);
+
+    test('lets mirror update values below hidden ACLs, but fails a new znode that gets a substitute', async () => {
+      await create({ a: '', 'a/x': 'new', b: '', 'b/x': 'old' }, `${FOREIGN},world:anyone:cdrw`);
+
+      const updated = await runLine(`mirror ${path('a')} ${path('b')}`, '--yes');
+      expect([updated.code, (await readValues())['b/x']], updated.err).toEqual([0, 'new']);
+
+      const created = await runLine(`cp --accept-acl ${path('a/x')} ${path('b/y')}`);
+      expect([created.code, (await readValues())['b/y']], created.err).toEqual([1, 'new']);
+    });
+  });
+
   describe('with a conflict', () => {
     test.each([
       ['job', [], 3],

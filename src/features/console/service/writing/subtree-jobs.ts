@@ -100,7 +100,9 @@ export async function runConsoleJob(
       for (const item of items) {
         const path = toAbsolutePath(root, item.path);
         onItem?.(item, path);
-        if (isWrittenWithoutAcl(item)) withoutAcl++;
+        // An overwritten znode keeps its hidden ACL, and the job's warnings name it.
+        const keepsHiddenAcl = item.action === 'change' && item.reason === 'aclMasked';
+        if (isWrittenWithoutAcl(item) && !keepsHiddenAcl) withoutAcl++;
         if ((item.action !== 'fail' && item.action !== 'leave') || item.reason === 'system') continue;
         if (item.reason === 'exists') existing++;
         const key = item.reason === 'partlyWritten' ? 'incompleteNode' : 'leftNode';
