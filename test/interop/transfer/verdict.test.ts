@@ -91,6 +91,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
       const created = await runLine(`cp --accept-acl ${path('a/x')} ${path('b/y')}`);
       expect([created.code, (await readValues())['b/y']], created.err).toEqual([1, 'new']);
     });
+
+    test.each(['cp -r /a /b', 'deleteall /a'])('names a missing --yes with the hazards of %s', async (command) => {
+      await create({ a: '' });
+      await create({ 'a/x': 'value' }, HIDDEN);
+      const line = command.replaceAll(' /', ` ${world.root}/`);
+
+      const refused = await runLine(line);
+      expect([refused.code, refused.err]).toEqual([2, expect.stringMatching(/--yes.*--accept-acl/s)]);
+      expect((await runLine(line, '--yes')).err).not.toContain('--yes');
+    });
   });
 
   describe('with a conflict', () => {

@@ -39,10 +39,20 @@ export function addHazardFlagHelp(translation: Translation, help: string, usage:
   return [help, ...lines].join('\n');
 }
 
-/** @throws HazardRefusal unless a question follows, or this is a dry run. `--yes` accepts only its own hazards. */
-export function throwIfScriptHasHazards(call: CommandInvocation, hazards: readonly HazardFinding[]): void {
+/**
+ * @param needsYes Whether the command needs `--yes` in a script even without a hazard. The refusal then names that too.
+ * @throws HazardRefusal unless a question follows, or this is a dry run. `--yes` accepts only its own hazards.
+ */
+export function throwIfScriptHasHazards(
+  call: CommandInvocation,
+  hazards: readonly HazardFinding[],
+  needsYes = false,
+): void {
   const { dryRun, yes } = call.scope.flags;
-  if (hazards.length > 0 && !dryRun && (yes || !call.output.canAsk)) throw new HazardRefusal(hazards);
+  if (hazards.length === 0 || dryRun || (!yes && call.output.canAsk)) return;
+
+  if (needsYes && !yes) call.note('notConfirmed');
+  throw new HazardRefusal(hazards);
 }
 
 export const createDryRunRefusal = (): ConsoleError => new ConsoleError('failed', 'wouldBeRefused', {}, 'notAll');

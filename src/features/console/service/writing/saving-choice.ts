@@ -33,7 +33,7 @@ export async function decideSaving(call: CommandInvocation, scan: DeleteScanResu
   const found = findHazards(call, scan);
   const undecided = found.filter(({ kind }) => !accepted.includes(kind));
   if (undecided.length > 0) throwIfSessionReadOnly(call.session);
-  throwIfScriptHasHazards(call, undecided);
+  throwIfScriptHasHazards(call, undecided, true);
 
   call.scope.output.progress(null);
   for (const hazard of found) {

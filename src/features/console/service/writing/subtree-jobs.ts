@@ -321,7 +321,7 @@ export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJo
     preview.warnings.filter(({ kind }) => !hazards.some((each) => each.kind === kind)),
   );
   if (nodesMax > 0 && total > nodesMax) throw createCommandError('moreThanAllowed', { nodes: total, most: nodesMax });
-  throwIfScriptHasHazards(call, hazards);
+  throwIfScriptHasHazards(call, hazards, weight === 'many');
   printWarnings(call, hazards, describeHazardWithAdvice);
   if (call.scope.flags.dryRun && (failsDryRun(hazards) || preview.isIncomplete)) {
     print();
