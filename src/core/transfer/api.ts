@@ -238,6 +238,8 @@ export interface JobOptions extends ExclusionOptions {
    * it writes. A dry run is the `plan` of a job that follows with the same login, or only a `preview`.
    */
   readonly planning?: 'plan' | 'preview' | undefined;
+  /** Set for a dry run on a read-only connection, which must not send even a write that cannot succeed. */
+  readonly isTargetReadOnly?: boolean | undefined;
   /**
    * Whether the job saves what it destroys, and therefore skips what it cannot save. An archive or `before` implies it,
    * so only a dry run needs it.

@@ -1,8 +1,9 @@
 /** Tests on Apache's server that a change is judged whole, and that a small one is one transaction. */
 
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
 import { connect, CreateMode } from '#hosts/library/client.ts';
 import { createFolder } from '../../sim/review/command-line.ts';
 import { toDigestId } from '../../sim/review/model.ts';
@@ -23,6 +24,7 @@ import {
   run,
   runAtTerminal,
   runJson,
+  set,
   useScriptServer,
   world,
 } from './script-support.ts';
@@ -218,7 +220,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
           const strict = await runJson(['import', folder, ...at(), ...flags]);
           expect([strict.code, strict.error, await readStat('locked')]).toEqual([2, 'PlanIncomplete', before]);
 
-          expect((await run(['import', folder, lax.connectString, world.root, ...flags])).code).toBe(0);
+          const allowed = ['import', folder, lax.connectString, world.root, ...flags];
+          const denied = ['import', folder, ...at(), ...flags];
+          const previews = [await run([...allowed, '--dry-run']), await run([...denied, '--dry-run'])];
+          expect([previews.map(({ code }) => code), await readStat('locked')]).toEqual([[0, 1], before]);
+
+          expect((await run(allowed)).code).toBe(0);
           const { version, cversion } = (await client.getData(path('locked'))).stat;
           expect(version + cversion).toBe(2);
         } finally {
@@ -238,6 +245,27 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
 
     expect(await runJson([...restore, '--no-acl'])).toMatchObject({ code: 2, error: 'AclNotAccepted' });
     expect([(await run(restore)).code, (await readValues())['private/key']]).toEqual([0, 'secret']);
+  });
+
+  test('of a dry run asks the server about a denial, unless the connection is read-only', async () => {
+    await create({ locked: 'old', clock: '' }, 'world:anyone:r');
+    const folder = createFolder(world.home, { locked: 'new' });
+
+    // A rejected write takes a zxid too.
+    async function countZxids(readOnly: boolean): Promise<bigint> {
+      const profile = { id: 'a', name: 'orders', connectString: world.address, environment: 'production', readOnly };
+      const profiles = [{ ...PROFILE_DEFAULTS, labId: null, lastOpenedMs: null, ...profile }];
+      writeFileSync(join(world.home, 'profiles.json'), JSON.stringify({ schema: 3, profiles }));
+
+      await set('clock', 'start');
+      const start = await readStat('clock');
+      const { code } = await run(['import', folder, '--connection', 'orders', world.root, ...OVERWRITE, '--dry-run']);
+      expect(code).toBe(1);
+      await set('clock', 'end');
+      return (await readStat('clock')).mzxid - start.mzxid;
+    }
+
+    expect((await countZxids(false)) - (await countZxids(true))).toBe(1n);
   });
 
   test('counts the deletions that only a server with skipACL allows, also if the job keeps going', async () => {

@@ -118,14 +118,12 @@ function createDenialPredictor(
   const planning = getPlanning(run, mode);
   if (planning === undefined || run.options.savedPlan === 'saving') return null;
 
-  const isPreview = planning === 'preview';
   return new DeniedWritePredictor({
     session,
     copiesAcls,
     overwrites: policyAllowsRemoval(policy),
-    isPreview,
-    // A preview sends no write request at all.
-    isDenied: isPreview
+    isPreview: planning === 'preview',
+    isDenied: run.options.isTargetReadOnly
       ? undefined
       : (path, permission) => probeDenial(run.endpoint(to), toAbsolutePath(to.path, path), permission),
   });

@@ -34,12 +34,15 @@ export class DeniedWritePredictor {
   readonly #parentAcls = new WeakMap<ZnodeRecordOrSkippedEntry, readonly KnownAcl[]>();
   /** The new znodes whose substitute ACL forbids children. Any other ACL gets a temporary entry for them. */
   readonly #closedParents = new Set<string | null>();
+  /** A preview without credentials, as for a pull request, shows the changes that a job with credentials would make. */
+  readonly #onlyWarns: boolean;
   #skipsAclChecks = false;
   #hasProbed = false;
 
   constructor(options: PredictorOptions) {
     this.#options = options;
     this.#session = options.session;
+    this.#onlyWarns = options.isPreview && listAuthenticatedIdentities(options.session).length === 0;
   }
 
   async *observe(pairs: ZnodePairStream, readRootParentAcl: () => Promise<KnownAcl>): ZnodePairStream {
@@ -67,7 +70,7 @@ export class DeniedWritePredictor {
   /** A server that allows one forbidden write does not check the ACLs for this session, so one probe decides for all. */
   async #confirmFirstDenial(pairs: readonly ZnodeEntryPair[]): Promise<void> {
     const { isDenied } = this.#options;
-    if (isDenied === undefined || this.#hasProbed) return;
+    if (isDenied === undefined || this.#hasProbed || this.#onlyWarns) return;
 
     for (const pair of pairs) {
       const permission = this.#findLikelyDenial(pair);
@@ -121,10 +124,8 @@ export class DeniedWritePredictor {
     };
   }
 
-  /** A preview without credentials, as for a pull request, shows the changes that a job with credentials would make. */
   #deny<Write extends Pick<JobNodeResult, 'action' | 'warnings'>>(write: Write, missing: WritePermission): Write {
-    if (this.#options.isPreview && listAuthenticatedIdentities(this.#session).length === 0)
-      return { ...write, warnings: [...(write.warnings ?? []), 'needsAuth'] };
+    if (this.#onlyWarns) return { ...write, warnings: [...(write.warnings ?? []), 'needsAuth'] };
     const object = missing === 'create' || missing === 'delete' ? 'its parent' : 'the znode';
     const message = `this session has no ${missing.toUpperCase()} permission on ${object}`;
     return { ...write, action: 'fail', plannedAction: write.action, reason: 'NoAuth', message };

@@ -51,6 +51,7 @@ export function toTransferJobOptions(command: TransferCommand): JobOptions {
     ...(settings.keepsUsedCounters && { keepsUsedCounters: true }),
     // A dry run has no automatic archive.
     ...(dryRun && !settings.noArchive && { isUndoable: true }),
+    ...(command.isTargetReadOnly && { isTargetReadOnly: true }),
     accepts: listCommandAcceptances(command),
     ...((task.verb === 'import' || task.verb === 'copy') && toMirrorOptions(task, dryRun)),
     ...(task.verb !== 'move' && task.verb !== 'delete' && pickExclusionOptions(task)),

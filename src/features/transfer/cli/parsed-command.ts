@@ -164,6 +164,8 @@ export interface TransferCommandSettings {
 }
 
 export interface TransferCommand {
+  /** Whether the target is a saved connection that allows only a dry run. */
+  readonly isTargetReadOnly?: boolean | undefined;
   readonly kind: 'transfer';
   readonly task: TransferOperationAndOperands;
   readonly settings: TransferCommandSettings;

@@ -102,15 +102,14 @@ export async function openTransferSourceAndTarget(
   });
   const promptAbort = new AbortController();
   const promptSettings = toCancellablePrompt(createTerminalRoutePrompter(terminal), promptAbort.signal);
-  const resolvedTask = withSavedConnectStrings(task, access.FROM, access.TO);
-  const targets = getLiveSides(resolvedTask).map((side, at) => findTarget(side, at === 0 ? access.FROM : access.TO));
+  const command = addResolvedSides(options.command, access.FROM, access.TO);
 
   const routes: ConnectionRoute[] = [];
   const sources: Partial<Record<TransferSourceOrTargetLabel, CliSessionProvider>> = {};
   return {
-    command: { ...options.command, ...identifyNetworks([access.FROM, access.TO]), targets, task: resolvedTask },
+    command,
     targetProfileId: access.TO?.profile?.id ?? null,
-    productionName: getProductionName(getLiveSides(resolvedTask)[1], access.TO),
+    productionName: getProductionName(getLiveSides(command.task)[1], access.TO),
     async createSource({ connect }, which) {
       const side = access[which];
       const routeSettings: RouteSettings = {
@@ -275,6 +274,16 @@ function getLiveSides(
   if (task.verb === 'import') return [null, task.to];
   if (task.verb === 'delete') return [null, task.at];
   return task.verb === 'diff' ? [live(task.a), live(task.b)] : [task.from, task.to];
+}
+
+function addResolvedSides(
+  command: TransferCommand,
+  from: ResolvedEnsembleAccess | null,
+  to: ResolvedEnsembleAccess | null,
+): TransferCommand {
+  const task = withSavedConnectStrings(command.task, from, to);
+  const targets = getLiveSides(task).map((side, at) => findTarget(side, at === 0 ? from : to));
+  return { ...command, ...identifyNetworks([from, to]), targets, task, isTargetReadOnly: to?.profile?.readOnly };
 }
 
 function rejectReadOnlyTargets(
