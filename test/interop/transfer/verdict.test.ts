@@ -94,6 +94,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
       expect([created.code, (await readValues())['b/y']], created.err).toEqual([1, 'new']);
     });
 
+    test('lets cp export znodes with hidden ACLs, with a warning', async () => {
+      await create({ a: 'value' }, HIDDEN);
+      const file = join(world.home, 'a.json').replaceAll('/', '!');
+      const { code, err } = await runLine(`cp -r ${path('a')} json://${file}/`, '--yes');
+      expect([code, err]).toEqual([0, expect.stringContaining('cannot be restored from this file')]);
+    });
+
     test.each(['cp -r /a /b', 'deleteall /a'])('names a missing --yes with the hazards of %s', async (command) => {
       await create({ a: '' });
       await create({ 'a/x': 'value' }, HIDDEN);

@@ -82,16 +82,18 @@ interface ConsoleJobResult extends Pick<JobResult, 'hazards' | 'mayMixStates' | 
  * Runs a job and prints the first znodes that were skipped or failed.
  *
  * @param root The path that the paths of the job's results are relative to.
+ * @param isIncomplete Selects the results that also count as failures.
  */
 export async function runConsoleJob(
   call: CommandInvocation,
   root: string,
   runJob: (listeners: ConsoleJobDeps) => Promise<JobResult>,
   onItem?: (item: JobNodeResult, path: string) => void,
+  isIncomplete?: (item: JobNodeResult) => boolean,
 ): Promise<ConsoleJobResult> {
   let skippedCount = 0;
   let existing = 0;
-  let withoutAcl = 0;
+  let incomplete = 0;
   const running = runJob({
     clock: call.host.clock,
     tools: call.host.tools,
@@ -100,9 +102,7 @@ export async function runConsoleJob(
       for (const item of items) {
         const path = toAbsolutePath(root, item.path);
         onItem?.(item, path);
-        // An overwritten znode keeps its hidden ACL, and the job's warnings name it.
-        const keepsHiddenAcl = item.action === 'change' && item.reason === 'aclMasked';
-        if (isWrittenWithoutAcl(item) && !keepsHiddenAcl) withoutAcl++;
+        if (isIncomplete?.(item)) incomplete++;
         if ((item.action !== 'fail' && item.action !== 'leave') || item.reason === 'system') continue;
         if (item.reason === 'exists') existing++;
         const key = item.reason === 'partlyWritten' ? 'incompleteNode' : 'leftNode';
@@ -122,7 +122,7 @@ export async function runConsoleJob(
     ...others
   } = await running;
   printDenials(call, denials);
-  const failed = counts.fail + counts.leave + withoutAcl - existing - countExpectedSkips(leftOut, false);
+  const failed = counts.fail + counts.leave + incomplete - existing - countExpectedSkips(leftOut, false);
   const throwIfEnded = (): void => {
     throwIfCancelled(call.signal);
     if (failure !== null) throw addCounterFlagHint(failure);
@@ -241,6 +241,10 @@ interface SampledChange {
   readonly action: keyof typeof SIGNS;
 }
 
+/** An overwritten znode that keeps its hidden ACL has only a warning. */
+const lacksWantedAcl = (item: JobNodeResult): boolean =>
+  isWrittenWithoutAcl(item) && !(item.action === 'change' && item.reason === 'aclMasked');
+
 /** Performs a dry run of a job. It collects the first changes that the job would make, and the tokens of a review. */
 async function previewJob(
   call: CommandInvocation,
@@ -262,6 +266,7 @@ async function previewJob(
       if (action === 'remove' && spec.kind !== 'move' && deletions.length < MAX_ZNODES_PER_DELETION)
         deletions.push({ path, action });
     },
+    lacksWantedAcl,
   );
   const print = (): void => {
     const { create, change, remove } = preview.counts;
@@ -384,12 +389,13 @@ async function runPreviewedJob(
       .finally(() => (operationId = job.operationId));
   };
   const deleted: SampledChange[] = [];
-  const { counts, check, warnings, mayMixStates } = await runConsoleJob(call, root, runJob, ({ action }, path) => {
+  const onItem = ({ action }: JobNodeResult, path: string): void => {
     call.state.seen.delete(path);
     if (call.args.isEnabled('verbose')) call.printResult([`${action} `, toZnodeLinkSegment(path)], { action, path });
     else if (action === 'remove' && spec.kind !== 'move' && deleted.length < MAX_LISTED_PATHS)
       deleted.push({ path, action });
-  });
+  };
+  const { counts, check, warnings, mayMixStates } = await runConsoleJob(call, root, runJob, onItem, lacksWantedAcl);
   if (deleted.length > 0) printPathPreview(call, deleted, counts.remove);
   const isNew = ({ kind, count }: JobWarning): boolean =>
     !preview.warnings.some((shown) => shown.kind === kind && shown.count >= count);
