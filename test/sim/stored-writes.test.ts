@@ -59,3 +59,14 @@ test.each(['bce83a69', 'b38d5c57', '31b51295', 'c20a31a3', '6bc0b530'])(
     expect(describeTree(world)).toEqual(describeTree(await startWithSubtrees(SUBTREES)));
   },
 );
+
+test('a copy of selected settings that 1.0.0-rc.9 interrupted resumes, also if it removes a setting', async () => {
+  const sample = readFileSync(new URL('e151d95e/settings-copy.json.gz', SAMPLES));
+  const world = await UndoSimulation.start(JSON.parse(gunzipSync(sample).toString()) as StoredSimulation);
+  const [job] = await world.call('jobs.list', {});
+
+  await world.call('jobs.control', { jobId: job!.jobId, action: 'resume', confirmTarget: true });
+
+  expect(await world.awaitJob(job!)).toMatchObject({ state: 'done', failure: null });
+  expect(world.tree.get('/t/b')?.data).toBe('x=1\ny=2\n');
+});

@@ -22,6 +22,8 @@ import { findTemporaryPerms, matchesWrittenAcl } from './write/acl-rules.ts';
 const LOG_VERSION = 1;
 /** After growing by this much, the log is rewritten without its obsolete lines. */
 const COMPACTION_THRESHOLD_BYTES = 4 * 1024 * 1024;
+/** Up to 1.0.0-rc.9, the fingerprint of a copy of single settings could have `,"removedSettings":2` for a znode. */
+const REMOVED_SETTINGS_FIELD = /,"removedSettings":\d+/g;
 
 /**
  * An action on a znode that is postponed until all descendants of the znode have been processed. `depth` is the znode's
@@ -255,7 +257,9 @@ export class JobResumeLog {
     // LogMismatch would end the job for good, and its log would be deleted.
     if (newerFile !== null) throw new UsageError('StoreFailed', newerFile);
     if (!('job' in line) || line.job !== LOG_VERSION) throw new UsageError('LogMismatch', jobMessages.invalidLog());
-    if (line.work !== this.#fingerprint) throw new UsageError('LogMismatch', jobMessages.otherJobLog());
+
+    const fingerprint = line.work.replaceAll(REMOVED_SETTINGS_FIELD, '');
+    if (fingerprint !== this.#fingerprint) throw new UsageError('LogMismatch', jobMessages.otherJobLog());
     this.#startZxid = line.startZxid === undefined ? undefined : parseCheckpointZxid(line.startZxid);
   }
 
