@@ -13,10 +13,10 @@ import { Site } from './undo/mixed/site.ts';
 
 const SEEDS = pickValueForRegularOrSoakRun({ regular: 40, soak: 2_000 });
 /**
- * Undos of moves that fail in the target, killed and partial undos that are redone or repeated, and jobs that are resumed
- * after another client's write.
+ * Undos of moves that fail in the target, killed and partial undos that are redone or repeated, jobs that are resumed
+ * after another client's write, and a repeated move that only raises a version.
  */
-const FORMER_FAILURES = [184, 247, 486, 587, 619, 713, 736, 760, 839, 1298, 1973];
+const FORMER_FAILURES = [184, 247, 486, 587, 619, 713, 736, 760, 839, 1298, 1717, 1973];
 
 const EXPECTED_STEPS = [
   ...ROUTES.flatMap((route) => ['set', 'delete', 'undo'].map((verb) => `${verb} in ${route}`)),

@@ -27,7 +27,7 @@ export class Change {
   /** True for an undo, and false for an edit or a redo. */
   readonly isReverse: boolean;
   readonly writes = new Map<string, ValueChange>();
-  /** The paths whose existence, data or ACL it has changed, even to an equal value. */
+  /** The paths whose existence, data or ACL it has changed, even to an equal value. A version step is none of these. */
   readonly touchedPaths = new Set<string>();
   /** The znodes that it has deleted, as they were then. */
   readonly deleted = new Map<string, Znode>();
@@ -74,6 +74,8 @@ export class Change {
 /** A parent that an undo has created without data has no value to lose. */
 const listValues = (tree: Tree): Set<string> => new Set([...tree.values()].map(({ value }) => value).filter(Boolean));
 
+const hasVersionInUse = (path: string): boolean => path.endsWith('/brokers/seqid');
+
 export const formatTree = (tree: Tree): string => [...tree].map(([path, { value }]) => `${path}=${value}`).join(' ');
 
 export class Ledger {
@@ -97,7 +99,8 @@ export class Ledger {
     for (const path of new Set([...this.tree.keys(), ...tree.keys()])) {
       const old = this.tree.get(path);
       const written = tree.get(path);
-      if (!isDeepStrictEqual(old, written)) author?.touchedPaths.add(path);
+      if (author !== null && !isDeepStrictEqual(old, written) && !this.#isVersionStep(author, path, written))
+        author.touchedPaths.add(path);
       if (old !== undefined && written === undefined) author?.deleted.set(path, old);
       if (old?.value === written?.value) continue;
       if (old !== undefined && old.czxid === written?.czxid)
@@ -114,6 +117,19 @@ export class Ledger {
       if (remover != null) this.destroyers.set(value, remover);
     }
     return vanished;
+  }
+
+  /**
+   * Whether a move has only raised the version in use of an identical copy to exactly that of its source. No client can
+   * lower a version, so the entry must not offer to undo that.
+   */
+  #isVersionStep({ action }: Change, path: string, written: Znode | undefined): boolean {
+    if (action.verb !== 'move' || !hasVersionInUse(path) || !isInSubtree(path, action.path)) return false;
+
+    const copy = this.tree.get(path);
+    const source = this.tree.get(action.from + path.slice(action.path.length));
+    if (copy === undefined || source?.value !== copy.value) return false;
+    return isDeepStrictEqual(written, { ...copy, version: source.version });
   }
 
   /** Attributes the writes of a run to the earlier change that it has continued. */
@@ -139,7 +155,7 @@ export class Ledger {
   listWrongRecreations({ deleted }: Change): string[] {
     const isWrong = ([path, { acl, version }]: [string, Znode]): boolean => {
       const now = this.tree.get(path);
-      return now !== undefined && (now.acl !== acl || (path.endsWith('/brokers/seqid') && now.version < version));
+      return now !== undefined && (now.acl !== acl || (hasVersionInUse(path) && now.version < version));
     };
     return [...deleted].filter(isWrong).map(([path]) => path);
   }
