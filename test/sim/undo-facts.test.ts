@@ -173,6 +173,31 @@ describe.each([
   });
 });
 
+describe.each(JOB_ROUTES)('the version in use of a znode that exists again, in an undo of the %s', (route) => {
+  const SEQUENCE = '/t/a/brokers/seqid';
+
+  async function deleteSequence() {
+    const started = await startSite({ '/t/a': 'a', '/t/a/brokers': 'b', [SEQUENCE]: 'id' });
+    for (let step = 0; step < 3; step++) await started.set(SEQUENCE, 'id');
+    return { ...started, id: await started.run({ ...DELETE, route, path: SEQUENCE }) };
+  }
+
+  test('is restored if a killed undo has created it without a record', async () => {
+    const { id, undo, read } = await deleteSequence();
+    await undo(id, route, false, { at: 1, end: 'killAfter' });
+    expect(read(SEQUENCE)?.version).toBe(0);
+
+    expect([(await undo(id, route)).succeeded, read(SEQUENCE)?.version]).toEqual([true, 3]);
+  });
+
+  test('stays if the application has created it', async () => {
+    const { id, other, undo, read } = await deleteSequence();
+    await other.create(SEQUENCE, encodeUtf8('id'));
+
+    expect([(await undo(id, route)).succeeded, read(SEQUENCE)?.version]).toEqual([true, 0]);
+  });
+});
+
 describe.each(JOB_ROUTES)('one set of rules for a change of the %s', (route) => {
   test('Overwrite recreates a vanished znode', async () => {
     const { other, run, undo, readTree } = await startSite({ '/t/a': 'old' });

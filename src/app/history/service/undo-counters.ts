@@ -78,13 +78,16 @@ export class UndoCounterRestorer {
     await keeper.advance();
   }
 
-  async #isCreatedByUndo({ endpoint, findOriginals }: UndoContext, path: string): Promise<boolean> {
+  async #isCreatedByUndo(context: UndoContext, path: string): Promise<boolean> {
     if (this.#existing.has(path)) return false;
     const original = this.#earlier.get(path);
     if (original === undefined) return true;
 
-    const stat = await endpoint.read((client) => getStatIfReadable(client, path));
-    return stat != null && (await findOriginals(path, stat.czxid)).some((each) => each.original === original);
+    const stat = await context.endpoint.read((client) => getStatIfReadable(client, path));
+    if (stat == null || stat.czxid === original) return false;
+
+    const isRecorded = (await context.findOriginals(path, stat.czxid)).some((each) => each.original === original);
+    return isRecorded || context.followsKilledUndo();
   }
 }
 
