@@ -97,8 +97,8 @@ class History {
   readonly #choices: RandomScenarioGenerator;
   readonly #seen: Set<string>;
   readonly #changes = new Map<string, Change>();
-  /** For each value, the path and czxid of the znodes that have held it. */
-  readonly #holders = new Map<string, Map<string, bigint>>();
+  /** For each `PATH=VALUE`, the values that a znode at that path had held before it got this one. */
+  readonly #replacedValues = new Map<string, readonly string[]>();
   #tree: Tree = new Map();
   #stopped: { readonly job: HistoryJob; readonly ids: readonly string[] } | null = null;
 
@@ -206,8 +206,8 @@ class History {
 
   #checkValues({ job, isUndo, broughtValues }: Change, before: Tree): void {
     const isReplacedInSource = (value: string): boolean =>
-      [...(this.#holders.get(value) ?? [])].some(
-        ([path, czxid]) => isInSubtree(path, job.from) && this.#tree.get(path)?.czxid === czxid,
+      [...this.#tree].some(
+        ([path, znode]) => isInSubtree(path, job.from) && this.#listReplacedValues(path, znode).includes(value),
       );
 
     const remaining = listValues(this.#tree);
@@ -306,23 +306,23 @@ class History {
   async #observe(step: string): Promise<void> {
     const tree = new Map<string, Znode>();
     await this.#route.settle(this.#readTree(this.#root, tree));
+    for (const [path, znode] of tree) this.#recordReplacement(path, znode);
+
     this.#tree = new Map([...tree].sort(([a], [b]) => (a < b ? -1 : 1)));
     this.trace.push(step, `  ${formatTree(this.#tree).replaceAll(this.#root, '')}`);
+  }
 
-    for (const [path, znode] of tree) this.#recordHolder(path, znode);
+  #recordReplacement(path: string, znode: Znode): void {
+    const old = this.#tree.get(path);
+    if (old?.czxid !== znode.czxid || old.value === znode.value) return;
+
+    const earlier = [znode, old].flatMap((each) => this.#listReplacedValues(path, each));
+    this.#replacedValues.set(`${path}=${znode.value}`, [...new Set([...earlier, old.value])]);
   }
 
   /** A znode that an undo recreates with a value still stands for the older values which that one had replaced. */
-  #recordHolder(path: string, { value, czxid }: Znode): void {
-    const holders = this.#holders.get(value) ?? new Map<string, bigint>();
-    const formerCzxid = holders.get(path);
-    this.#holders.set(value, holders.set(path, czxid));
-    if (formerCzxid === undefined) return;
-
-    for (const [older, olderHolders] of this.#holders) {
-      if (older === value) break;
-      if (olderHolders.get(path) === formerCzxid) olderHolders.set(path, czxid);
-    }
+  #listReplacedValues(path: string, { value }: Znode): readonly string[] {
+    return this.#replacedValues.get(`${path}=${value}`) ?? [];
   }
 
   async #readTree(path: string, tree: Map<string, Znode>): Promise<void> {
