@@ -279,6 +279,15 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     expect(await getView(page).getByText('could not be compared').count()).toBe(0);
   });
 
+  test('a long list of live changes draws only the rows in view', async () => {
+    await suite.other.run("for n in range(300): zk.create('/long/n%d' % n, makepath=True)");
+    const { page } = await suite.open();
+
+    await ui.clickTreeRowMenuItem(page, '/long', 'Changes since…');
+    await getView(page).getByRole('option').first().waitFor();
+    expect((await readRows(page, 'Changed znodes')).length).toBeLessThan(100);
+  });
+
   test('a viewer gets the live stats after seeing their cost, and nothing else', async () => {
     await createConfig('/viewed');
     const env = { ZOOSCOPE_VIEWER_TOKEN: 'viewer-31b7e9a4c6d2058f', ZOOSCOPE_KEYCHAIN: 'no' };
