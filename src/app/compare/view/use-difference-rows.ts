@@ -38,13 +38,17 @@ export function useZnodeRows({ items, sides, expected, keepsZnodesWhole }: Diffe
   const app = useAppStore();
   const formats = useCustomFormatsStore();
   return computed(() => {
-    // Reactive reads are too slow to repeat for each row.
+    // Reactive reads and calls of a store are too slow to repeat for each row.
     const bothSides = sides();
     const { hideSecrets } = app.settings;
+    const hasFormats = listValueOrigins(bothSides, '').some(
+      (each) => each && formats.list(each.connectionId).length > 0,
+    );
     const rules: RowRules = {
       expected: expected?.() ?? NOTHING_EXPECTED,
       keepsWhole: keepsZnodesWhole?.() === true,
       hasCustomFormat: (path) =>
+        hasFormats &&
         listValueOrigins(bothSides, path).some((each) => each && formats.find(each.connectionId, each.path)),
       isMasked: (path) => hideSecrets && isSecretOnAnySide(bothSides, path),
     };

@@ -12,6 +12,7 @@ import { jobMessages } from '#core/messages/jobs.ts';
 import type {
   AnyTransferJobSpec,
   JobItemOrder,
+  ReviewableJobSpec,
   TransferAction,
   TransferZnodeResult,
   TransferJob,
@@ -26,6 +27,7 @@ import { toFailure } from '../../shared/service/failure.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import type { UserNotificationService } from '../../shared/service/shell/notices.ts';
 import type { Task, TaskGroup, TaskManager } from '../../shared/service/shell/tasks.ts';
+import { createMarkComparer } from './review-comparer.ts';
 import type { CreateDryRunFn } from './review-plans.ts';
 import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobProgress } from '#core/transfer/api.ts';
 import {
@@ -155,13 +157,14 @@ export class JobService {
 
   /** Creates the dry run of a review that is saved as a plan. It is not listed. */
   async createPlanDryRun(
-    work: TransferJobSpec,
+    work: ReviewableJobSpec,
     ...[recorder, onItems]: Parameters<CreateDryRunFn>
   ): Promise<JobHandle> {
     const { clock, transfer } = this.#deps.ports;
     const spec = await this.#toEngineSpec(work, false, createJobStartInfo(this.#deps, work, true, null));
     const deps = { clock, tools: transfer.tools, log: null, before: null, onItems, onProgress: () => undefined };
-    const recorded = spec.kind === 'write' ? { ...spec, extensions: [recorder] } : spec;
+    const compareValues = await createMarkComparer(this.#engineDeps, work);
+    const recorded = spec.kind === 'write' ? { ...spec, extensions: [recorder], compareValues } : spec;
     return this.#deps.createJob(recorded, toJobOptions(work, true, null), deps);
   }
 

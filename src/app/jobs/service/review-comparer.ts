@@ -4,7 +4,7 @@ import { IgnoredFieldMatcher, type IgnoredField } from '#core/model/ignored-fiel
 import { nestMark } from '#core/model/marks.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import type { ValueComparer } from '#core/transfer/values/ports.ts';
-import { createRowComparer } from '#core/transfer/values/value-comparers.ts';
+import { createRowComparer, type MarkRules } from '#core/transfer/values/value-comparers.ts';
 import type { ComparedSubtree } from '../../compare/contract/expected-differences.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
@@ -31,12 +31,13 @@ async function listJobMarks(
   return (await Promise.all(lists)).flat();
 }
 
-export async function createReviewComparer(
+/** Returns undefined if no mark applies. */
+async function loadMarkRules(
   { hooks, connection }: ReviewComparerDeps,
   work: ReviewableJobSpec,
-): Promise<ValueComparer> {
+): Promise<MarkRules | undefined> {
   // A restore puts back the target's own values.
-  if (getTransferJobKind(work) === 'putBack') return createRowComparer();
+  if (getTransferJobKind(work) === 'putBack') return undefined;
 
   const { from } = work;
   const target = { profileId: connection(work.connectionId).profile.id, path: work.path };
@@ -45,12 +46,25 @@ export async function createReviewComparer(
       ? { profileId: connection(from.connectionId).profile.id, path: from.path }
       : { profileId: null, file: from.file, path: `/${from.below}` };
   const marks = await listJobMarks(hooks, work, source, target);
-  if (marks.length === 0) return createRowComparer();
+  if (marks.length === 0) return undefined;
 
   const hasFormat = await hooks.loadCustomFormatTest();
   const profileIds = [source.profileId ?? target.profileId, target.profileId];
-  return createRowComparer({
+  return {
     marks: new IgnoredFieldMatcher(marks),
     hasCustomFormat: (paths) => profileIds.some((id) => paths.some((path) => hasFormat(id, path))),
-  });
+  };
+}
+
+export const createReviewComparer = async (deps: ReviewComparerDeps, work: ReviewableJobSpec): Promise<ValueComparer> =>
+  createRowComparer(await loadMarkRules(deps, work));
+
+/** Creates the comparer of a dry run whose rows are not shown. It parses only the values that have a mark. */
+export async function createMarkComparer(deps: ReviewComparerDeps, work: ReviewableJobSpec): Promise<ValueComparer> {
+  const rules = await loadMarkRules(deps, work);
+  const compare = createRowComparer(rules);
+
+  return function* compareIfMarked(values) {
+    return rules?.marks.listAll(values.path).length ? yield* compare(values) : {};
+  };
 }

@@ -33,9 +33,11 @@ const getPlanId = (work: ReviewableJobSpec): string | undefined =>
 
 function useListing(getWork: () => ReviewableJobSpec) {
   const listing = shallowRef<ReviewListing | null>(null);
+  /** A long list gets its rows and its ticks before `listing` shows it. */
+  const items = shallowRef<readonly ReviewRow[]>([]);
   const sides = computed(() => describeReviewSides(getWork()));
   const list = useDifferenceRows({
-    items: () => listing.value?.shownRows ?? [],
+    items: () => items.value,
     sides: () => sides.value,
     // A move deletes its source, so it must copy all of it. A plan has already chosen its settings.
     keepsZnodesWhole: () => getWork().kind === 'move' || getPlanId(getWork()) !== undefined,
@@ -76,11 +78,15 @@ function useListing(getWork: () => ReviewableJobSpec) {
     if (pauses) await nextTask();
     if (signal.aborted) return;
 
-    listing.value = { ...next, shownRows, changed };
+    items.value = shownRows;
     list.forgetMarked();
     list.noteMarked(next.rows);
     if (pauses) await nextTask();
+    if (signal.aborted) return;
+
     list.ticks.value = { ids: new Set([...paths].flatMap(listUnclearedIds)), own: new Set(own.map(({ id }) => id)) };
+    if (pauses) await nextTask();
+    if (!signal.aborted) listing.value = { ...next, shownRows, changed };
   }
 
   function check(change: TickChange): void {
