@@ -88,6 +88,19 @@ export const TREE = {
     ),
 };
 
+/** Every znode has a small JSON value, of which one setting depends on the stage. @type {Input} */
+export const RECORDS = {
+  name: 'records',
+  size: 2_000,
+  unit: 'small JSON values',
+  build: (root, size, stage) =>
+    pack(
+      describeTree(size + 1).paths.map((path, n) =>
+        n === 0 ? buildCreate(root) : buildCreate(root + path, JSON.stringify(describeService(n, stage))),
+      ),
+    ),
+};
+
 /** @type {Input} */
 export const QUEUES = {
   name: 'queues',
