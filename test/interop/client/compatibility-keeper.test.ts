@@ -116,9 +116,7 @@ describe('ClickHouse Keeper', () => {
     const writer = openTestConsole(app, connectionId);
     await writer.ok('create /app; create /app/worker');
     const tail = reader.type('tail -n 1 /app');
-    await pollUntilValueAvailable('the watch', async () =>
-      (await writer.ok('wchs')).some((line) => /watches:\s*1/.test(line)),
-    );
+    await expect.poll(() => reader.readNotes()).toContain('Watching /app');
     await writer.ok('delete /app/worker');
     expect((await tail).notes).toContain('change of any descendant');
     expect(reader.events).toEqual([expect.stringMatching(/NodeDeleted +\/app or a descendant$/)]);

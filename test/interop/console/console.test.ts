@@ -498,6 +498,15 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     expect(await ok('ls /w; session_info watches')).toEqual(['[a]', 'watches=1']);
   });
 
+  test('sets a watch before it checks whether the znode is readable', async () => {
+    const { ok, ids } = await open();
+    await ok('addWatch /watched-first');
+
+    const requests = await app.call('requests.history', { connectionId: ids.connectionId, afterSeq: 0 });
+    const sent = requests.filter(({ path }) => path === '/watched-first');
+    expect(sent.map(({ operation }) => operation)).toEqual(['addWatch', 'exists']);
+  });
+
   test('completes commands, options and paths, with valid quoting', async () => {
     const { ok, complete } = await open();
     await ok('create -p /c/deep/er; create "/c/it\'s here" found; cd /c');

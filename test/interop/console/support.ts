@@ -20,6 +20,8 @@ export interface TestConsole {
   /** Runs the command text, confirms every prompt and returns the result lines. Throws if a command fails. */
   ok(text: string): Promise<string[]>;
   complete(text: string): Promise<string[]>;
+  /** Returns the notes that the running command has printed so far. */
+  readNotes(): string;
   readonly events: string[];
   readonly ids: { readonly consoleId: string; readonly connectionId: string };
 }
@@ -53,18 +55,20 @@ export function openTestConsole(app: InteropTestApp, connectionId: string): Test
     events.push(...getLineTexts(event.payload.lines, 'event'));
     if (event.payload.question !== null && !answering) void answer(pendingAnswers.shift());
   });
+  const readNotes = (): string => getLineTexts(lines, 'note', 'removed', 'added').join('\n');
   async function type(text: string, ...answers: PromptAnswer[]): Promise<ConsoleOutput> {
     lines = [];
     pendingAnswers = answers;
     await app.call('console.run', { ...ids, text, language: 'en' });
     return {
       data: getLineTexts(lines, 'data'),
-      notes: getLineTexts(lines, 'note', 'removed', 'added').join('\n'),
+      notes: readNotes(),
       error: getLineTexts(lines, 'error').join('\n') || null,
     };
   }
   return {
     type,
+    readNotes,
     events,
     ids,
     async ok(text) {

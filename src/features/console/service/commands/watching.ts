@@ -31,15 +31,25 @@ const WATCHER_TYPE_FLAGS = [
   ['-r', WatcherType.PersistentRecursive],
 ] as const;
 
-/** The servers that deny `exists` are those that send no events for an unreadable znode. They accept the watch anyway. */
-async function warnIfUnreadable(call: CommandInvocation, path: string): Promise<void> {
-  const stat = await getStatIfReadable(call.client, path, call.readOptions);
+/** Sets the watch before it checks the permission, so that the check delays no event. */
+async function addCheckedWatch(
+  call: CommandInvocation,
+  path: string,
+  mode: AddWatchMode,
+  watcher: Watcher,
+): Promise<void> {
+  const { client, readOptions } = call;
+  const [, stat] = await Promise.all([
+    client.addWatch(path, mode, watcher, readOptions),
+    getStatIfReadable(client, path, readOptions),
+  ]);
+
+  // The servers that deny `exists` are those that send no events for an unreadable znode. They accept the watch anyway.
   if (stat === undefined) call.warn('watchUnreadable', { path });
 }
 
 async function addRecursiveWatch(call: CommandInvocation, root: string, watcher: Watcher): Promise<void> {
-  await warnIfUnreadable(call, root);
-  await call.client.addWatch(root, AddWatchMode.PERSISTENT_RECURSIVE, watcher, call.readOptions);
+  await addCheckedWatch(call, root, AddWatchMode.PERSISTENT_RECURSIVE, watcher);
   if (!call.client.capabilities.recursiveEventsHaveExactPath) call.warn('inexactEventPaths', { path: root });
 }
 
@@ -48,8 +58,7 @@ async function addWatch(call: CommandInvocation): Promise<void> {
   if (mode !== 'PERSISTENT' && mode !== 'PERSISTENT_RECURSIVE')
     throw createUsageError('oneOf', { flags: 'PERSISTENT, PERSISTENT_RECURSIVE' });
   if (mode === 'PERSISTENT_RECURSIVE') return addRecursiveWatch(call, call.path(), call.state.watcher);
-  await warnIfUnreadable(call, call.path());
-  return call.client.addWatch(call.path(), AddWatchMode.PERSISTENT, call.state.watcher, call.readOptions);
+  return addCheckedWatch(call, call.path(), AddWatchMode.PERSISTENT, call.state.watcher);
 }
 
 function removeWatches(call: CommandInvocation): Promise<void> {
