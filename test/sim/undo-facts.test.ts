@@ -256,6 +256,23 @@ test.each([
   expect([read('/t/b/locked')?.value, read('/t/b/added')?.value]).toEqual(['old', added]);
 });
 
+test('an undo removes the created znodes after a retried write, and before an ACL that forbids that', async () => {
+  const source = { '/t/a': '', '/t/a/added': 'added', '/t/a/locked': 'new' };
+  const { address, setAcl, undo, findNewest, readTree } = await startSite({
+    ...source,
+    '/t/b': '',
+    '/t/b/locked': 'old',
+  });
+  await setAcl('/t/a/locked', 'world:anyone:ra');
+  await setAcl('/t/b', NO_DELETE);
+  const before = readTree();
+  const copy = ['copy', address, '/t/a', address, '/t/b', '--policy', 'overwrite', '--accept-acl', '--yes'];
+  expect(await runCommand(copy)).toMatchObject({ code: 0 });
+
+  expect((await undo((await findNewest()).id)).succeeded).toBe(true);
+  expect(readTree()).toEqual(before);
+});
+
 test('a znode that the console has deleted with a hidden ACL gets a substitute only on request', async () => {
   const { address, setAcl, findNewest, read } = await startSite({ '/t/a': 'a' });
   await setAcl('/t/a', `world:anyone:r,${BOB_DIGEST_ID}:cdrwa`);

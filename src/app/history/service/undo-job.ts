@@ -64,11 +64,13 @@ class UndoJob extends UndoRun<UndoJobRequest> {
   #hasSkipped = false;
   #hasReachedEnd = false;
   /**
-   * The undo first restores data and children, and then reverts these ACL changes. Finally, it retries the failed
-   * entries in `#retries`.
+   * The undo first restores data and children, and then reverts the ACL changes at these indexes and paths. Finally, it
+   * retries the failed entries in `#retries`.
    */
-  readonly #deferredAcls = new Set<number>();
-  readonly #retries = new Set<number>();
+  readonly #deferredAcls = new Map<number, string>();
+  #retries = new Set<number>();
+  /** The znodes whose current ACL has denied a write. */
+  readonly #denyingPaths = new Set<string | null>();
   readonly #pendingAcls = new Set<string>();
   readonly #laterValues = new Set<string>();
   /** Null once the counters have been restored. */
@@ -157,6 +159,7 @@ class UndoJob extends UndoRun<UndoJobRequest> {
   async #undoStepwise(context: JobContext): Promise<void> {
     const contentPending = context.undo.plan.count((_index, { stage }) => stage !== 'restoreAcl') > 0;
     await this.#undoEntries({ ...context, contentPending }, (_index, { stage }) => stage !== 'removeCreated');
+    await this.#retryDeniedWrites(context);
     // The copies keep their counters until the originals have them again, unless some originals are still to come.
     if (this.#retries.size === 0) await this.#restoreCounters(context);
     await this.#undoEntries({ ...context, contentPending }, (_index, { stage }) => stage === 'removeCreated');
@@ -164,6 +167,19 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     for (const postponed of [this.#deferredAcls, this.#retries])
       if (postponed.size > 0) await this.#undoEntries(context, (index) => postponed.has(index));
     await this.#restoreCounters(context);
+  }
+
+  /** The created znodes wait for these writes, and the other deferred ACLs may forbid removing them afterwards. */
+  async #retryDeniedWrites(context: JobContext): Promise<void> {
+    const needed = new Map([...this.#deferredAcls].filter(([, path]) => this.#denyingPaths.has(path)));
+    if (needed.size === 0) return;
+
+    for (const index of needed.keys()) this.#deferredAcls.delete(index);
+    await this.#undoEntries(context, (index) => needed.has(index));
+
+    const retries = this.#retries;
+    this.#retries = new Set();
+    await this.#undoEntries({ ...context, contentPending: true }, (index) => retries.has(index));
   }
 
   #undoEntries(context: JobContext, filter: EntryFilter): Promise<void> {
@@ -242,7 +258,7 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     const outcome = kept ?? (await this.#undoWithParents(context, withSubstituteAcl(context.substituteLogin, image)));
     await context.temporaryAcls.takeOver(this.endpoint, image);
     this.#trackOutcome(entry, outcome);
-    if (outcome === 'defer') return void this.#deferredAcls.add(index);
+    if (outcome === 'defer') return void this.#deferredAcls.set(index, image.path);
 
     const mayRetry = context.contentPending && this.#deferredAcls.size > 0 && stage !== 'restoreAcl';
     if (mayRetry && ACL_DEPENDENT_REASONS.includes(outcome.reason ?? '')) this.#retries.add(index);
@@ -258,6 +274,8 @@ class UndoJob extends UndoRun<UndoJobRequest> {
 
     const hasFailed = !isDeferred && !isUncounted(image, outcome) && keepsCreatedZnodes(image, outcome);
     this.#failedWrites[hasFailed ? 'add' : 'delete'](index);
+    if (hasFailed && outcome.reason === 'NoAuth')
+      this.#denyingPaths.add(outcome.denied?.action === 'create' ? getParentPath(image.path) : image.path);
 
     if (!holdsOriginal(entry)) return;
     if (!isDeferred && didUndoRestoreZnode(outcome)) this.#missingOriginals.delete(index);
