@@ -235,6 +235,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'saved plans', () => {
 
     await expectExit(0, save(...command, ...OVERWRITE), READER);
     const { err } = await expectExit(2, apply(...command), READER);
+    const { out } = await expectExit(2, apply(...command, '--json'), READER);
+    expect(out).toContain('"option":null');
     expect(err).toContain('no WRITE permission');
     expect(err).not.toContain('--keep-going');
     expect((await expectExit(2, [...command, ...OVERWRITE], READER)).err).toContain('--keep-going');

@@ -5,27 +5,28 @@ import { describeHazard, describeHazardWithAdvice } from '#core/model/hazard-ref
 import { HAZARDS, type HazardFinding } from '#core/model/hazards.ts';
 import type { TransferOperationAndOperands } from './parsed-command.ts';
 
+/** A plan is applied only whole, so its command would reject `--keep-going`. */
+const rejectsOption = (task: TransferOperationAndOperands | undefined, { kind }: HazardFinding): boolean =>
+  task !== undefined && 'plan' in task && HAZARDS[kind].option === '--keep-going';
+
 export function formatHazardList(
   title: string,
   findings: readonly HazardFinding[],
   task: TransferOperationAndOperands,
 ): string {
   const lines = findings.map((finding) => {
-    // A plan is applied only whole, so the command would reject that option.
-    const isAdviceInvalid = 'plan' in task && HAZARDS[finding.kind].option === '--keep-going';
-    const { text } = isAdviceInvalid ? describeHazard(finding) : describeHazardWithAdvice(finding);
+    const { text } = rejectsOption(task, finding) ? describeHazard(finding) : describeHazardWithAdvice(finding);
     return `  - ${toSingleLine(text)}\n`;
   });
   return `zooscope: ${title}:\n${lines.join('')}`;
 }
 
-export const toHazardJson = ({ kind, count, paths, details }: HazardFinding) => ({
-  kind,
-  count,
-  paths,
-  ...(details !== undefined && { details }),
-  option: HAZARDS[kind].option ?? null,
-});
+export const toHazardsJson = (findings: readonly HazardFinding[], task?: TransferOperationAndOperands) =>
+  findings.map((finding) => {
+    const { kind, count, paths, details } = finding;
+    const option = rejectsOption(task, finding) ? null : (HAZARDS[kind].option ?? null);
+    return { kind, count, paths, ...(details !== undefined && { details }), option };
+  });
 
 /** The error has a line for each znode that differs from the plan. */
 export const formatPlanMismatch = ({ message }: Error): string => `zooscope: ${message.replaceAll('\n', '\n  - ')}\n`;

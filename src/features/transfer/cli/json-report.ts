@@ -6,7 +6,8 @@ import { isUncomparedKind } from '#core/model/job-warnings.ts';
 import { formatJsonLine } from '#core/model/report-json.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { JobResult, JobProgress } from '#core/transfer/api.ts';
-import { toHazardJson } from './hazard-list.ts';
+import { toHazardsJson } from './hazard-list.ts';
+import type { TransferOperationAndOperands } from './parsed-command.ts';
 import type { TransferReport } from './text-report.ts';
 import { listPrintableJobWarnings } from './format-warnings.ts';
 
@@ -17,7 +18,11 @@ export interface JsonTransferReport extends TransferReport {
 }
 
 /** Creates a report that writes JSON lines. */
-export function createJsonTransferReport(write: (text: string) => void, nowMs: () => number): JsonTransferReport {
+export function createJsonTransferReport(
+  write: (text: string) => void,
+  nowMs: () => number,
+  task?: TransferOperationAndOperands,
+): JsonTransferReport {
   const writeLine = (fields: Readonly<Record<string, unknown>>): void => write(`${formatJsonLine(fields)}\n`);
   let shownAtMs = nowMs();
   return {
@@ -45,7 +50,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         ...(error !== null && { error }),
         progress,
         ...(warnings.length > 0 && { warnings }),
-        ...(end.hazards !== undefined && { hazards: end.hazards.map(toHazardJson) }),
+        ...(end.hazards !== undefined && { hazards: toHazardsJson(end.hazards, task) }),
         ...(state === 'done' && end.atomicity !== undefined && { atomic: end.atomicity === 'atomic' }),
         ...(end.denials !== undefined && { denials: end.denials.map(({ text }) => text) }),
         ...(Object.keys(uncompared).length > 0 && { uncompared }),

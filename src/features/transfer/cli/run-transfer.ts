@@ -27,7 +27,7 @@ import { confirmFilteredDeletion } from './filtered-delete.ts';
 import { listCounterWarnings } from './format-counters.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import { chooseExitCode, countIncompleteNodes, hasStoppedOnConflict, type IncompleteNodeCounts } from './exit-code.ts';
-import { formatHazardList, formatPlanMismatch, toHazardJson } from './hazard-list.ts';
+import { formatHazardList, formatPlanMismatch, toHazardsJson } from './hazard-list.ts';
 import { createHazardPrompt } from './hazard-prompt.ts';
 import { listenForTerminationSignals } from './interruption.ts';
 import { openJobFolderOrWarn, type TransferJobFolder } from './job-folder.ts';
@@ -138,7 +138,8 @@ function reportRefusal(error: UsageError, { command, reportError, stdout, stderr
   stderr(formatHazardList(`the ${command.task.verb} was refused`, error.findings, command.task));
   if (error.code === 'LargeValues' && command.settings.resume === 'resume')
     stderr('zooscope: a resumed job continues its archive. To do without it, use --restart --no-archive\n');
-  if (command.settings.json) stdout(formatJsonError(error, { ...end, hazards: error.findings.map(toHazardJson) }));
+  if (command.settings.json)
+    stdout(formatJsonError(error, { ...end, hazards: toHazardsJson(error.findings, command.task) }));
 }
 
 /** Whether a question has ended a job before its first write. */
@@ -350,7 +351,7 @@ async function executeJob(
 
   const warnings = createJobWarningPrinter(stderr, command);
   const progressDisplay = createTransferProgressLine({ columns, write: writeRawStderr, nowMs });
-  const jsonOutput = settings.json ? createJsonTransferReport(stdout, nowMs) : null;
+  const jsonOutput = settings.json ? createJsonTransferReport(stdout, nowMs, task) : null;
   const report = jsonOutput ?? createTextReport(options, folder);
   const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
   const deleted = new DeletedZnodeList();
