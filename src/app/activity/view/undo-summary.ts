@@ -57,15 +57,21 @@ function describeOnlyCopy({ onlyCopy }: UndoPreview): string[] {
   return [cause, t('history.outcome.onlyCopyAdvice')];
 }
 
+/** A znode has two items if its data and its ACL were written. It needs no change only if neither of them does. */
+function countZnodes({ items }: UndoPreview, action: string): number {
+  const paths = new Set(items.filter((item) => item.action === action).map(({ path }) => path));
+  if (action === 'same') for (const item of items) if (item.action !== 'same') paths.delete(item.path);
+  return paths.size;
+}
+
 function describeChanges(operation: HistoryOperation, preview: UndoPreview): string[] {
   const { t, count } = useText();
   if (isAlreadyReverted(preview)) return [t('history.outcome.unnecessary')];
   if (countUndoChanges(preview) === 0) return [t('history.outcome.nothing')];
-  const countItems = (action: string): number => preview.items.filter((item) => item.action === action).length;
   return isComplete(preview)
     ? (['remove', 'create', 'change', 'same'] as const)
-        .filter((action) => countItems(action) > 0)
-        .map((action) => count(`history.outcome.${action}`, countItems(action)))
+        .filter((action) => countZnodes(preview, action) > 0)
+        .map((action) => count(`history.outcome.${action}`, countZnodes(preview, action)))
     : [formatUndoSummary(operation, countUndoChanges(preview), getUndoVerb(operation))];
 }
 

@@ -27,6 +27,12 @@ test('the caveat about recreated znodes is apart from the summary, and only ther
   expect(mayHaveConflicts(preview)).toBe(true);
 });
 
+test.each(['change', 'same'] as const)('a restored znode counts once if its ACL is a further item: %s', (action) => {
+  const preview = createPreview(['change'], [action]);
+  const items = preview.items.map((item) => ({ ...item, path: '/n' }));
+  expect(describeUndo(COPY, { ...preview, items })).toEqual(['Restores 1 znode to its previous state.']);
+});
+
 test('a partial preview does not present its counts as those of the whole undo', () => {
   const preview = { ...createPreview(['remove']), total: 500 };
   expect(describeUndo(COPY, preview)[0]).toMatch(/^Reverts 500 changes/);
