@@ -106,6 +106,10 @@ test('a write of another client after the plan stops the whole transaction, and 
   await waitForText('/b/flags changed after the preview');
   await waitFor(() => expect(listSelected()).toEqual(['cache.pool']));
   expect([read('/b/app'), read('/b/flags')]).toEqual([APP['app']![1], '{"beta": false, "new": 1}']);
+
+  expect(document.body.textContent).toContain('changed after the preview');
+  await checkRows('cache.pool');
+  await waitFor(() => expect(document.body.textContent).not.toContain('changed after the preview'));
 });
 
 test.each(['/a/app', '/b/app'])('a row is not copied if %s has changed since it was shown', async (path) => {

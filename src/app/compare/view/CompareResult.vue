@@ -244,6 +244,7 @@ function openZnode(item: TransferZnodeResult, side = listLiveSides(item)[0]): vo
       :notes="notes"
       :read-values="readValues"
       :is-locked="applying.busy.value"
+      @checked="applying.failure.value = null"
       @open="openZnode($event.item)"
     >
       <template #diff="{ row }">

@@ -11,6 +11,7 @@ import type { CompareRow } from './compare-rows.ts';
 import type { ComparisonSide } from './compare-sides.ts';
 import type { NoteColumn } from './difference-text.ts';
 import DifferenceTable from './DifferenceTable.vue';
+import type { TickChange } from './row-selection.ts';
 import type { DifferenceRows } from './use-difference-rows.ts';
 import type { ValuesReader } from './use-difference-summaries.ts';
 
@@ -33,7 +34,7 @@ const {
   /** Whether the ticks cannot be changed now. */
   isLocked?: boolean | undefined;
 }>();
-const emit = defineEmits<{ open: [row: CompareRow] }>();
+const emit = defineEmits<{ open: [row: CompareRow]; checked: [] }>();
 defineSlots<{ diff: (props: { row: CompareRow }) => unknown; empty?: () => unknown; footer?: () => unknown }>();
 const { t } = useText();
 
@@ -41,6 +42,11 @@ const rows = computed(() => list.rows.value);
 const active = ref<number>(0);
 watch(rows, () => (active.value = Math.max(0, Math.min(active.value, rows.value.length - 1))));
 const activeRow = computed(() => (hidesRows ? undefined : rows.value[active.value]));
+
+function check(change: TickChange): void {
+  list.check?.(change);
+  emit('checked');
+}
 </script>
 
 <template>
@@ -62,7 +68,7 @@ const activeRow = computed(() => (hidesRows ? undefined : rows.value[active.valu
         :read-values="readValues"
         :check-state-of="list.getCheckState"
         :is-in-select-all="list.isInSelectAll"
-        @check="isLocked || list.check?.($event)"
+        @check="isLocked || check($event)"
         @open="emit('open', $event)"
       />
     </template>

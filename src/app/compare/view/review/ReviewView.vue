@@ -174,6 +174,7 @@ function goBack(): void {
         :notes="columns"
         :read-values="readValues"
         :is-locked="busy"
+        @checked="applying.failure.value = null"
       >
         <template #diff="{ row }">
           <JobItemDiff
