@@ -5,27 +5,37 @@ import { h } from 'vue';
 import ChangesComparison from '#app/compare/view/changes/ChangesComparison.vue';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { validateExportFile } from '#core/transfer/format/open.ts';
-import { waitFor } from './support/controls.ts';
+import { waitFor, waitForText } from './support/controls.ts';
 import { createSides, listRows, type Znodes } from './support/differences.ts';
 
 vi.mock('#app/jobs/view/JobItemDiff.vue', () => ({ __esModule: true, default: { render: () => null } }));
 vi.mock('#core/transfer/format/open.ts', { spy: true });
 
-test('plain values have their cells beside a large snapshot, from a shared scan', async () => {
-  const znodes: Znodes = Object.fromEntries(Array.from({ length: 2_100 }, (_, at) => [`n${at}`, ['old', null]]));
+/** Takes a snapshot of `count` znodes, changes some of them, and shows the comparison. */
+async function showChanges(count: number, changed: readonly string[], sinceMs: number): Promise<void> {
+  const znodes: Znodes = Object.fromEntries(Array.from({ length: count }, (_, at) => [`n${at}`, ['old', null]]));
   const { a, connectionId, ensemble, show } = await createSides(znodes);
   const jobs = useJobsStore();
   const file = '/exports/a.jsonl';
   const options = { file, compression: 'none', overwriteFile: true, acl: true, ephemerals: false } as const;
   await jobs.waitForEnd((await jobs.startReadJob({ ...a, kind: 'export', ...options }, false)).jobId);
-  const changed = ['n1', 'n20', 'n300', 'n999', 'n2000'];
   for (const name of changed) ensemble.put(`/a/${name}`, name);
 
   const point = { atMs: 0, confirmedMs: 0, file, below: '', bytes: 0, transactions: 0 };
   const evidence = { kind: 'point', origin: { kind: 'snapshot' }, ...point } as const;
-  await show(() => h(ChangesComparison, { connectionId, path: '/a', sinceMs: 0, evidence }));
+  await show(() => h(ChangesComparison, { connectionId, path: '/a', sinceMs, evidence }));
+}
+
+test('plain values have their cells beside a large snapshot, from a shared scan', async () => {
+  const changed = ['n1', 'n20', 'n300', 'n999', 'n2000'];
+  await showChanges(2_100, changed, 0);
   const listValues = () =>
     listRows().map((row) => [...row.querySelectorAll('.side.value')].map((cell) => cell.textContent).join(' → '));
   await waitFor(() => expect(listValues().toSorted()).toEqual(changed.map((name) => `old → ${name}`).toSorted()));
   expect(vi.mocked(validateExportFile).mock.calls.length).toBeLessThan(changed.length);
+});
+
+test('if every row is folded as earlier, no filter is blamed', async () => {
+  await showChanges(2, ['n1'], Date.UTC(2100, 0));
+  await waitForText('All differences are from before');
 });

@@ -63,7 +63,9 @@ const {
   isEdited: boolean;
   refresh: () => Promise<void>;
   /** Set if `a` is an earlier state of `b`. Its only direction is a restore, to which no marks apply. */
-  past?: { readonly notes: readonly NoteColumn[]; readonly hint: string; readonly allClear: string } | undefined;
+  past?:
+    | (Readonly<Record<'hint' | 'allClear' | 'allFolded', string>> & { readonly notes: readonly NoteColumn[] })
+    | undefined;
 }>();
 const { t, count } = useText();
 const { number } = useFormat();
@@ -127,6 +129,10 @@ const allClearTitle = computed(() => {
   return t(
     job.counters?.possiblyUsed || job.counters?.unknown ? 'compare.identicalExceptCounters' : 'compare.identical',
   );
+});
+const emptyTitle = computed(() => {
+  const isFiltered = filter.value !== 'all' || pathFilter.value.trim() !== '';
+  return past === undefined || isFiltered || isCut.value ? t('common.noMatch') : past.allFolded;
 });
 const cutText = computed(() =>
   isCut.value ? t('compare.truncated', { n: number(MAX_LOADED_DIFFERENCES) }) : undefined,
@@ -260,7 +266,7 @@ function openZnode(item: TransferZnodeResult, side = listLiveSides(item)[0]): vo
         </JobItemDiff>
       </template>
       <template #empty>
-        <EmptyState v-if="job.state === 'done'" compact :title="t('common.noMatch')" />
+        <EmptyState v-if="job.state === 'done'" compact :title="emptyTitle" />
       </template>
       <template #footer>
         <ReviewFooter

@@ -76,6 +76,7 @@ const past = computed(() => ({
   notes: listChangeColumns(authors.value),
   hint: t('changesSince.selectHint'),
   allClear: t('changesSince.none', { time: time.value }),
+  allFolded: t('changesSince.allEarlier', { time: formatChangeTime(sinceMs) }),
 }));
 
 // The authors are read after the comparison, so that they include every change that it has found.

@@ -55,6 +55,7 @@ export const changesSinceMessages = {
   perhapsOwn: 'Perhaps you',
   server: 'The server',
   showEarlier: 'Show {n} changed before {time}',
+  allEarlier: 'All differences are from before {time}',
   selectHint: 'Select the changes to revert',
   none: 'The subtree is the same as at {time}',
   live: {

@@ -53,6 +53,7 @@ export const changesSinceMessages: TranslationOf<typeof en> = {
   perhapsOwn: '可能由你修改',
   server: '服务器',
   showEarlier: '显示 {time} 之前的 {n} 项变更',
+  allEarlier: '所有差异都发生在 {time} 之前',
   selectHint: '请选择要还原的变更',
   none: '子树与 {time} 时相同',
   live: {
