@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
+import type { JobProgress } from '#core/transfer/api.ts';
 import { connect, CreateMode } from '#hosts/library/client.ts';
 import { createFolder } from '../../sim/review/command-line.ts';
 import { toDigestId } from '../../sim/review/model.ts';
@@ -35,7 +36,7 @@ const YAML = 'timeout-ms: 500\nretries: 3\n';
 const path = (relative: string): string => `${world.root}/${relative}`;
 const readStat = async (relative: string) => (await world.superuser.getData(path(relative))).stat;
 const getEnd = ({ lines }: Awaited<ReturnType<typeof runJson>>) =>
-  lines.at(-1) as unknown as { hazards?: { kind: string; option: string }[]; atomic?: boolean };
+  lines.at(-1) as unknown as { hazards?: { kind: string; option: string }[]; atomic?: boolean; progress: JobProgress };
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a change', () => {
   useScriptServer();
@@ -126,6 +127,22 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
       const options = getEnd(refused).hazards?.map(({ option }) => option);
       expect([refused.code, refused.error, await read()]).toEqual([code, 'Exists', before]);
       expect(options).toEqual(['--no-check-syntax', '--keep-going']);
+    });
+
+    test('does not read the rest of a large source', async () => {
+      await create({ a: 'old' });
+      const file = join(world.home, 'large.json');
+      writeFileSync(file, JSON.stringify({ a: 'new', ...numbered(10_000, 'value') }));
+
+      const refused = await runJson(['import', file, ...at(), '--format', 'json']);
+      expect([refused.code, refused.error]).toEqual([3, 'Exists']);
+      expect(getEnd(refused).progress.requests).toBeLessThan(5_000);
+    });
+
+    test('counts no znode twice', async () => {
+      await create({ a: 'old' });
+      const { progress } = getEnd(await runJson([...importFiles({ a: 'new' }), '--dry-run']));
+      expect(progress.nodes).toBe(2);
     });
 
     test('names only the policy if overwriting has no hazard', async () => {

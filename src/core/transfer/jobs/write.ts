@@ -49,6 +49,8 @@ import { writeSubtree, type WriteMode, type WriteSubtreeOptions } from './write-
 
 /** Planning a file of this size for an empty target takes no noticeable time. */
 const SMALL_FILE_ZNODES = 10_000;
+/** A conflict must not make a job read a large subtree, which the user may not want to overwrite at all. */
+const MAX_ZNODES_PLANNED_AFTER_CONFLICT = 10_000;
 /** A terminal asks about these before the first write, even if a script would need no option. */
 const ASKED_DESPITE_EXEMPTION: readonly HazardKind[] = ['writeFails', 'deletesMost'];
 const NONE_MISSING: UncopiedNodeSummary = { nodes: 0, first: null };
@@ -409,11 +411,18 @@ async function noteHazardsOfOverwrite(run: TransferJobRun, copy: PreparedCopy): 
   const { planning, savedPlan } = run.options;
   if (planning === undefined || savedPlan !== undefined || copy.spec.review !== undefined) return;
 
+  const sourceNodes = copy.opened.nodesTotal ?? copy.opened.file?.nodes ?? Infinity;
+  if (sourceNodes > MAX_ZNODES_PLANNED_AFTER_CONFLICT) return;
+
   const spec = { ...copy.spec, policy: 'overwrite' } as const;
   const options = { ...copy.options, policy: spec.policy, valueChecks: createValueChecks(spec, copy.opened) };
   const pass = { mode: { kind: planning }, readSourceParentLimit: createSourceParentCheck(run, copy) };
   const dryRun = run.createDryRun(() => undefined, true);
-  await planWrites(dryRun, { ...copy, spec, options }, pass);
+
+  // The job's report counts only the znodes up to the conflict.
+  const { nodes, nodesTotal } = run.meter;
+  run.meter.begin(nodesTotal);
+  await planWrites(dryRun, { ...copy, spec, options }, pass).finally(() => run.meter.begin(nodesTotal, nodes));
   run.hazards.add(dryRun.hazards.findings);
 }
 
