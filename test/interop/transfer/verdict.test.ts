@@ -1,6 +1,6 @@
 /** Tests on Apache's server that a change is judged whole, and that a small one is one transaction. */
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
@@ -127,6 +127,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
       const options = getEnd(refused).hazards?.map(({ option }) => option);
       expect([refused.code, refused.error, await read()]).toEqual([code, 'Exists', before]);
       expect(options).toEqual(['--no-check-syntax', '--keep-going']);
+    });
+
+    test('lists the hazards of overwriting for --save-plan, and saves no plan', async () => {
+      await create({ 'a.yml': YAML });
+      const plan = join(world.home, 'conflict.plan');
+
+      const { code, err } = await run([...importFiles({ 'a.yml': 'timeout-ms: [oops\n' }), '--save-plan', plan]);
+      expect([code, existsSync(plan)]).toEqual([1, false]);
+      expect(err).toMatch(/--no-check-syntax.*--policy overwrite/s);
     });
 
     test('does not read the rest of a large source', async () => {

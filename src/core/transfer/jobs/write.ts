@@ -409,7 +409,7 @@ async function finishPlan<T>(run: TransferJobRun, copy: PreparedCopy, pass: Prom
 /** A conflict ends a command's plan, and advises the policy `overwrite`. The refusal must name the options for that too. */
 async function noteHazardsOfOverwrite(run: TransferJobRun, copy: PreparedCopy): Promise<void> {
   const { planning, savedPlan } = run.options;
-  if (planning === undefined || savedPlan !== undefined || copy.spec.review !== undefined) return;
+  if (planning === undefined || savedPlan === 'applying' || copy.spec.review !== undefined) return;
 
   const sourceNodes = copy.opened.nodesTotal ?? copy.opened.file?.nodes ?? Infinity;
   if (sourceNodes > MAX_ZNODES_PLANNED_AFTER_CONFLICT) return;
