@@ -102,6 +102,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
       expect([code, err]).toEqual([0, expect.stringContaining('cannot be restored from this file')]);
     });
 
+    test('names the hazards of a preview that fails for another reason', async () => {
+      await create({ a: '', 'a/x': 'new' });
+      await create({ b: '' }, PRIVATE);
+      await create({ 'a/z': 'value' }, HIDDEN);
+      const before = await read();
+
+      const { code, err } = await runLine(`mv ${path('a')} ${path('b/new')}`);
+      expect([code, await read()]).toEqual([2, before]);
+      expect(err).toMatch(/--yes.*--accept-acl.*cannot move/s);
+    });
+
     test.each(['cp -r /a /b', 'deleteall /a'])('names a missing --yes with the hazards of %s', async (command) => {
       await create({ a: '' });
       await create({ 'a/x': 'value' }, HIDDEN);

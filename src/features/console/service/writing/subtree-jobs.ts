@@ -286,6 +286,28 @@ async function previewQuietSource(...args: Parameters<typeof previewJob>): Retur
   }
 }
 
+/**
+ * A copy is judged by its hazards. Another job runs only if its whole preview is free of skips. A failed preview also
+ * names the hazards that it has found, because they would refuse the next run.
+ */
+function assertPreviewPassed(
+  call: CommandInvocation,
+  spec: ConfirmedJobOptions['work'],
+  preview: ConsoleJobResult,
+  needsYes: boolean,
+): void {
+  try {
+    preview.throwIfEnded();
+    if (spec.kind !== 'write') preview.check(true);
+  } catch (error) {
+    const { hazards = [] } = preview;
+    const { dryRun, yes } = call.scope.flags;
+    if (hazards.length > 0 && needsYes && !yes && !dryRun && !call.output.canAsk) call.note('notConfirmed');
+    printWarnings(call, hazards, describeHazardWithAdvice);
+    throw error;
+  }
+}
+
 /** Returns the fields of the job's operation in the undo journal. */
 function describeJob(spec: ConfirmedJobOptions['work']) {
   if (spec.kind === 'setAcl') return { path: spec.at.path, job: 'setAcl' };
@@ -317,9 +339,7 @@ export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJo
   const total = create + change + (spec.kind === 'move' ? 0 : remove);
   const counters = (preview.counters?.advanced ?? 0) + (preview.counters?.versions ?? 0);
   const hasWrites = total + counters > 0 || spec.kind === 'move';
-  // A copy is judged by its hazards. Another job runs only if its whole preview is free of skips.
-  preview.throwIfEnded();
-  if (spec.kind !== 'write') preview.check(true);
+  assertPreviewPassed(call, spec, preview, weight === 'many');
   preview.warn(spec.kind === 'move');
   printWarnings(
     call,
