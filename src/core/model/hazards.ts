@@ -47,6 +47,8 @@ export interface HazardRule {
   readonly ignoresQuiet?: true;
   /** Set if an undo may not be able to revert the write. */
   readonly limitsUndo?: true;
+  /** The warning that each znode of this hazard also gets, and that tells nothing more. */
+  readonly implies?: 'widerThanParent' | 'aclNotCopied';
 }
 
 const INFORMS = { effect: 'informs' } as const;
@@ -57,9 +59,9 @@ const RULES = {
   lockout: { effect: 'asks', limitsUndo: true },
   possibleLockout: { effect: 'informs', limitsUndo: true },
   widensAccess: { effect: 'stops', ...ACCEPT_ACL, needsSelection: true },
-  opensParent: { effect: 'stops', ...ACCEPT_ACL },
+  opensParent: { effect: 'stops', ...ACCEPT_ACL, implies: 'widerThanParent' },
   publishesValue: { effect: 'stops', ...ACCEPT_ACL },
-  substituteAcl: { effect: 'skips', ...ACCEPT_ACL },
+  substituteAcl: { effect: 'skips', ...ACCEPT_ACL, implies: 'aclNotCopied' },
   temporaryAcl: { effect: 'informs', ignoresQuiet: true },
   notUndoable: { effect: 'informs', limitsUndo: true },
   undoLimit: { effect: 'informs', limitsUndo: true },
@@ -162,6 +164,16 @@ export const needsExplicitSelection = (kinds: readonly HazardKind[] = []): boole
   kinds.some((kind) => HAZARDS[kind].needsSelection);
 
 export const limitsUndo = (kind: HazardKind): boolean => HAZARDS[kind].limitsUndo === true;
+
+/** Returns the warnings that the listed hazards do not repeat. One that concerns more znodes than its hazard stays. */
+export function omitRepeatedWarnings<Warning extends HazardFinding>(
+  warnings: readonly Warning[],
+  hazards: readonly HazardFinding[],
+): Warning[] {
+  const repeats = ({ kind, count }: HazardFinding, warning: Warning): boolean =>
+    kind === warning.kind || (HAZARDS[kind].implies === warning.kind && count === warning.count);
+  return warnings.filter((warning) => !hazards.some((hazard) => repeats(hazard, warning)));
+}
 
 /** Whether a dry run with these undecided hazards exits with 1. */
 export const failsDryRun = (findings: readonly HazardFinding[] = []): boolean =>

@@ -124,6 +124,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
     });
   });
 
+  test('does not repeat the hazards of a hidden ACL as warnings, but warns once they are accepted', async () => {
+    await create({ a: 'value' }, HIDDEN);
+    await create({ b: '' }, PRIVATE);
+    const copy = ['copy', ...at('/a'), ...at('/b/a')];
+    const line = ['sh', world.address, '-c', `cp ${path('a')} ${path('b/a')}`];
+
+    for (const command of [copy, [...copy, '--dry-run'], line]) {
+      const { err } = await run(command);
+      expect(err).toMatch(/more clients access.*a substitute/s);
+      expect(err).not.toMatch(/warning/i);
+    }
+    expect((await run([...copy, '--accept-acl'])).err).toMatch(/may be accessible.*may be locked out/s);
+  });
+
   describe('with a conflict', () => {
     test.each([
       ['job', [], 3],

@@ -6,7 +6,7 @@
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { Atomicity } from '../../model/atomicity.ts';
-import type { HazardKind } from '../../model/hazards.ts';
+import { omitRepeatedWarnings, type HazardKind } from '../../model/hazards.ts';
 import { isMostOfTarget } from '../../model/mass-deletion.ts';
 import type { HazardAnswer, JobNodeResult, SelectedTransferZnode, JobSpec } from '../api.ts';
 import { getResumedKeyLayout, warnAboutKeys } from '../config-files/job-rules.ts';
@@ -522,7 +522,8 @@ async function makePlan(run: TransferJobRun, copy: PreparedCopy, readsEnsemble: 
 /** Returns the user's answer, or null if there was no question. After one, the plan may be outdated. */
 async function settlePlan(run: TransferJobRun, plan: TransferJobRun): Promise<HazardAnswer | null> {
   const { warnings } = plan;
-  run.deps.onWarnings?.(warnings.filter(({ kind }) => !run.hazards.isUndecided(kind)));
+  const decided = warnings.filter(({ kind }) => !run.hazards.isUndecided(kind));
+  run.deps.onWarnings?.(omitRepeatedWarnings(decided, run.hazards.findings));
 
   return run.hazards.settle(warnings).catch((error: unknown) => {
     run.adoptDenials(plan);

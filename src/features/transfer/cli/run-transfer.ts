@@ -9,6 +9,7 @@ import type { Logger } from '#core/base/logger.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { HazardRefusal } from '#core/model/hazard-refusal.ts';
+import { omitRepeatedWarnings } from '#core/model/hazards.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { STANDARD_STREAM_ARGUMENT } from '#platform/transfer/standard-streams.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
@@ -233,7 +234,7 @@ function printWarningsAndFailure(
 ): void {
   const { task, settings } = command;
   const { state, failure, hazards = [] } = jobResult;
-  warnings.printTotals((jobResult.warnings ?? []).filter(({ kind }) => !hazards.some((each) => each.kind === kind)));
+  warnings.printTotals(omitRepeatedWarnings(jobResult.warnings ?? [], hazards));
   if (task.verb === 'move' && (state === 'done' || jobResult.progress.counts.create > 0))
     warnings.printMoveCaveats(jobResult.counters);
   if (!settings.quiet)

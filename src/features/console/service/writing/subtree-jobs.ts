@@ -7,7 +7,7 @@ import { onCancel } from '#core/base/signal.ts';
 import { getJobWarningMessageParams } from '#core/model/warning-message.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { describeHazard, describeHazardWithAdvice } from '#core/model/hazard-refusal.ts';
-import { failsDryRun, type HazardFinding } from '#core/model/hazards.ts';
+import { failsDryRun, omitRepeatedWarnings, type HazardFinding } from '#core/model/hazards.ts';
 import { formatWarningPaths, type JobWarning } from '#core/model/job-warnings.ts';
 import { countExpectedSkips, isWrittenWithoutAcl } from '#core/model/skip-reasons.ts';
 import { getZnodeName, findCommonAncestor } from '#core/model/znode-path.ts';
@@ -341,10 +341,7 @@ export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJo
   const hasWrites = total + counters > 0 || spec.kind === 'move';
   assertPreviewPassed(call, spec, preview, weight === 'many');
   preview.warn(spec.kind === 'move');
-  printWarnings(
-    call,
-    preview.warnings.filter(({ kind }) => !hazards.some((each) => each.kind === kind)),
-  );
+  printWarnings(call, omitRepeatedWarnings(preview.warnings, hazards));
   if (nodesMax > 0 && total > nodesMax) throw createCommandError('moreThanAllowed', { nodes: total, most: nodesMax });
   throwIfScriptHasHazards(call, hazards, weight === 'many');
   printWarnings(call, hazards, describeHazardWithAdvice);
