@@ -7,7 +7,6 @@ import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { Atomicity } from '../../model/atomicity.ts';
 import { omitRepeatedWarnings, type HazardKind } from '../../model/hazards.ts';
-import { isMostOfTarget } from '../../model/mass-deletion.ts';
 import type { HazardAnswer, JobNodeResult, SelectedTransferZnode, JobSpec } from '../api.ts';
 import { getResumedKeyLayout, warnAboutKeys } from '../config-files/job-rules.ts';
 import { CopySourceWatch } from '../consistent/copy-source-watch.ts';
@@ -19,7 +18,6 @@ import { watchExclusions, type ExclusionCheck } from '../exclusion-check.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { selectMappedTargets, toSourcePath } from '../mapped-subtrees.ts';
 import { policyAllowsRemoval } from '../options.ts';
-import { toAbsolutePath } from '../../model/relative-path.ts';
 import {
   createSelectionWalkFilter,
   filterSelectedEntries,
@@ -43,6 +41,7 @@ import { ReviewedValues } from '../write/reviewed-values.ts';
 import type { NodeWriteStrategy } from '../write/strategy.ts';
 import { guardSecrets, guardSyntax, ValueChecks } from '../write/value-guards.ts';
 import { readSourceParentLimit } from './source-parent.ts';
+import { recordTargetSize } from './target-size.ts';
 import { isTargetEmpty, validateSource } from './validate-source.ts';
 import { validateWriteTarget } from './validate-target.ts';
 import { writeSubtree, type WriteMode, type WriteSubtreeOptions } from './write-subtree.ts';
@@ -342,19 +341,6 @@ async function writeZnodes(
 const canReusePlan = (run: TransferJobRun, copy: PreparedCopy, plan: CheckedPlan | null): boolean =>
   !mayAdvanceCounters(copy, plan) && !run.resumed;
 
-/** Records the number of the target's descendants. A plan also notes if the job would delete most of them. */
-function recordTargetSize(run: TransferJobRun, { spec, targetNodes }: PreparedCopy): void {
-  const deleted = run.report.counts.remove;
-  if (!spec.removeExtra || deleted === 0) return;
-
-  const total = (targetNodes ?? countComparedZnodes(run)) - 1;
-  run.targetNodes = total;
-  if (!run.options.dryRun || !isMostOfTarget({ deleted, total })) return;
-
-  const paths = run.report.firstDeleted.map((path) => toAbsolutePath(spec.to.path, path));
-  run.hazards.add([{ kind: 'deletesMost', count: deleted, paths, total }]);
-}
-
 /** Deletes the parents that an archived job has created. A review and a plan do not list them, so those keep them. */
 async function deleteParentsOfUndoneJob(run: TransferJobRun, { spec, only, opened }: PreparedCopy): Promise<void> {
   if (!spec.removeExtra || only !== null || spec.review !== undefined || run.options.savedPlan) return;
@@ -529,12 +515,4 @@ async function settlePlan(run: TransferJobRun, plan: TransferJobRun): Promise<Ha
     run.adoptDenials(plan);
     throw error;
   });
-}
-
-/** Counts the target's znodes, without those that no job deletes, such as ephemeral and excluded ones. */
-function countComparedZnodes({ report: { counts, leftOut } }: TransferJobRun): number {
-  const { hasChildren = 0, writesFailed = 0, aclHidden = 0, notInPlan = 0 } = leftOut;
-  const skippedByRule =
-    Object.values(leftOut).reduce((sum, nodes) => sum + nodes, 0) - hasChildren - writesFailed - aclHidden - notInPlan;
-  return counts.same + counts.change + counts.remove + counts.leave - skippedByRule;
 }
