@@ -173,13 +173,20 @@ describe.each([
   });
 });
 
-describe.each(JOB_ROUTES)('the version in use of a znode that exists again, in an undo of the %s', (route) => {
+describe.each([
+  ['window', 'a subtree'],
+  ['command', 'a subtree'],
+  ['command', 'matches'],
+] as const)('the version in use of a znode that exists again, in an undo of the %s for %s', (route, deleted) => {
   const SEQUENCE = '/t/a/brokers/seqid';
 
   async function deleteSequence() {
     const started = await startSite({ '/t/a': 'a', '/t/a/brokers': 'b', [SEQUENCE]: 'id' });
     for (let step = 0; step < 3; step++) await started.set(SEQUENCE, 'id');
-    return { ...started, id: await started.run({ ...DELETE, route, path: SEQUENCE }) };
+    if (deleted === 'a subtree') return { ...started, id: await started.run({ ...DELETE, route, path: SEQUENCE }) };
+
+    await runCommand(['delete', started.address, '/t/a', '--where', 'name = seqid', '--yes']);
+    return { ...started, id: (await started.findNewest()).id };
   }
 
   test('is restored if a killed undo has created it without a record', async () => {
@@ -195,6 +202,16 @@ describe.each(JOB_ROUTES)('the version in use of a znode that exists again, in a
     await other.create(SEQUENCE, encodeUtf8('id'));
 
     expect([(await undo(id, route)).succeeded, read(SEQUENCE)?.version]).toEqual([true, 0]);
+  });
+
+  test('stays if the application has created it with another value after a killed undo', async () => {
+    const { id, other, undo, read } = await deleteSequence();
+    await undo(id, route, false, { at: 1, end: 'killAfter' });
+    await other.delete(SEQUENCE, -1);
+    await other.create(SEQUENCE, encodeUtf8('later'));
+
+    expect((await undo(id, route)).succeeded).toBe(false);
+    expect(read(SEQUENCE)).toMatchObject({ value: 'later', version: 0 });
   });
 });
 

@@ -288,10 +288,13 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     const isIgnored = isUncounted(image, outcome);
     if (context.undo.isPending(index) && (didUndoRestoreZnode(outcome) || isFinal || isIgnored))
       this.#undone[index] = 1;
+
+    // A match that exists is not reported, but a killed undo may have recreated it without its counters.
+    const mayLackCounters = image.action === 'delete' && (!isIgnored || image.isMatch === true);
+    if (mayLackCounters) this.#noteCounter(context.undo, index, image, outcome);
     if (isIgnored) return;
 
     this.#hasSkipped ||= outcome.action === 'leave' && outcome.reason !== 'ephemeral';
-    if (image.action === 'delete') this.#noteCounter(context.undo, index, image, outcome);
     this.reportEntry(image, context.temporaryAcls.noteRepair(image, outcome));
   }
 
