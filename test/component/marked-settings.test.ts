@@ -21,7 +21,10 @@ import {
   type Znodes,
 } from './support/differences.ts';
 
-vi.mock('#app/jobs/view/JobItemDiff.vue', () => ({ __esModule: true, default: { render: () => null } }));
+vi.mock('#app/jobs/view/JobItemDiff.vue', () => ({
+  __esModule: true,
+  default: (props: { labelB?: string }) => props.labelB,
+}));
 // happy-dom has no layout, so a list would render only its first rows.
 vi.mock('#app/shared/view/components/patterns/table-rows.ts', async (importOriginal) => ({
   ...(await importOriginal<object>()),
@@ -120,6 +123,7 @@ test('a cleared znode warns of a marked setting only if its checkbox would chang
   await waitForPlan();
   expect(listSelected()).toEqual([]);
   expect(findRow('app').text()).not.toContain('marked setting');
+  await waitForText('If all its rows are selected');
   expect(findRow('xml').text()).toContain('If selected: affects a marked setting');
 });
 

@@ -154,7 +154,10 @@ export function describeRowEffect(row: CompareRow, context: EffectContext): RowE
 export function formatSourceSideLabel(work: ReviewableJobSpec, row: ReviewRow, isSelected: boolean): string {
   const { t } = useText();
   if (isSelected) return t(`jobReview.after.${getReviewKind(work)}`);
-  if (isSelectable(row)) return t('jobReview.ifSelected');
+
+  // A tick on the znode alone leaves its marked settings out.
+  const hasSettings = (row.review?.values?.settings?.length ?? 0) > 0;
+  if (isSelectable(row)) return t(hasSettings ? 'jobReview.ifAllSelected' : 'jobReview.ifSelected');
   return t(isFromSnapshot(work) ? 'jobReview.inSnapshot' : 'jobReview.inSource');
 }
 

@@ -130,6 +130,7 @@ export const jobReviewMessages = {
   afterwards: 'Afterwards',
   inSnapshot: 'In the snapshot',
   ifSelected: 'If selected',
+  ifAllSelected: 'If all its rows are selected',
   inSource: 'In the source',
   after: { putBack: 'After the restore', import: 'After the import', copy: 'After the copy', move: 'After the move' },
   apply: {

@@ -120,6 +120,7 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
   afterwards: '变更后',
   inSnapshot: '快照中',
   ifSelected: '若选中',
+  ifAllSelected: '若选中其所有行',
   inSource: '源中',
   after: { putBack: '恢复后', import: '导入后', copy: '复制后', move: '移动后' },
   apply: {
