@@ -5,7 +5,16 @@
 
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { request, type OutgoingHttpHeaders } from 'node:http';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -161,7 +170,8 @@ describeWithPrerequisites(['chromium'], 'the dev server', () => {
   });
 
   test('reports a compile error in the backend, and keeps the previous backend running', async () => {
-    writeFileSync(join(root, BACKEND_FILE), `${backendSource}\nconst = ;\n`);
+    // Rewriting the file would empty it for a moment, and an empty file compiles.
+    appendFileSync(join(root, BACKEND_FILE), '\nconst = ;\n');
     await waitForOutput(/The backend does not compile[^]*serve\.ts/);
     expect(await fetchStatus(SESSION_CHECK_URL_PATH)).toBe(401);
     expect(output).not.toContain('Restarting');
