@@ -100,7 +100,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
 
   /**
    * Runs a CLI command with --json and injects faults. Each fault runs once, when the command reports that it has
-   * processed the given number of znodes.
+   * processed the given number of znodes. Its plan does not count, because a fault there can refuse the whole job.
    */
   async function runWithFaults(
     options: CliProcessOptions,
@@ -111,8 +111,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
     const pending = [...faults];
     const actions: Promise<unknown>[] = [];
     createInterface({ input: running.child.stdout as NodeJS.ReadableStream }).on('line', (line) => {
-      const report = JSON.parse(line) as { readonly type: string; readonly nodes?: number };
-      while (report.type === 'progress' && pending[0] !== undefined && (report.nodes ?? 0) >= pending[0][0])
+      const report = JSON.parse(line) as { readonly type: string; readonly phase?: string; readonly nodes?: number };
+      if (report.type !== 'progress' || report.phase === 'checking') return;
+      while (pending[0] !== undefined && (report.nodes ?? 0) >= pending[0][0])
         actions.push(Promise.resolve(pending.shift()?.[1]()));
     });
     const result = await running.ended;

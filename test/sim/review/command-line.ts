@@ -18,13 +18,12 @@ export interface CommandOptions {
   readonly interruptAt?: number;
 }
 
-/** A probe has an impossible version, so it writes nothing. */
+const getOperationVersion = (operation: unknown): unknown =>
+  (operation as { request?: { version?: number } } | null)?.request?.version;
+
+/** A probe has an impossible version, as an argument or in an operation of its transaction, so it writes nothing. */
 const isProbe = (args: readonly unknown[]): boolean =>
-  args
-    .flat()
-    .some(
-      (each) => each === IMPOSSIBLE_VERSION || (each as { version?: number } | null)?.version === IMPOSSIBLE_VERSION,
-    );
+  args.flat().some((each) => each === IMPOSSIBLE_VERSION || getOperationVersion(each) === IMPOSSIBLE_VERSION);
 
 function observeWrites(spec: JobSpec, onWrite: () => void): JobSpec {
   if (spec.kind !== 'write') return spec;
