@@ -1,6 +1,8 @@
 /** In-memory logs and export files. Tests can make log writes fail. */
 
 import { UsageError } from '#core/model/errors.ts';
+import { replacesSecret } from '#core/values/redaction/replaced-secret.ts';
+import { findSyntaxHazard } from '#core/values/syntax/broken-value.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import type { ExportFileSystem, LogFolder, TransferStorageAdapters } from '#app/shared/service/ports.ts';
 import type { AppendOnlyLog, ExportOutput } from '#core/transfer/ports.ts';
@@ -110,7 +112,12 @@ export interface InMemoryTransferStorage extends TransferStorageAdapters {
 
 export function createInMemoryTransferStorage(): InMemoryTransferStorage {
   return {
-    tools: nodeJsTransferPlatformUtils,
+    // Loading a module takes real time, during which a simulated clock would run past every deadline.
+    tools: {
+      ...nodeJsTransferPlatformUtils,
+      loadSyntaxCheck: () => Promise.resolve(findSyntaxHazard),
+      loadSecretCheck: () => Promise.resolve(replacesSecret),
+    },
     files: createInMemoryExportFileSystem(),
     jobs: createInMemoryLogFolder(),
     history: createInMemoryLogFolder(),
