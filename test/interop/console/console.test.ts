@@ -15,6 +15,7 @@ import { Trash } from '#platform/files/trash.ts';
 import { createNodeExportFiles } from '#platform/transfer/export-files.ts';
 import { ALL_CONSOLE_COMMANDS } from '#features/console/service/commands/registry.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
+import { startFaultProxy } from '../../support/fault-proxy.ts';
 import { prepareReconfigurableEnsemble } from '../../support/reconfigurable.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import type { ServerGroupHandle } from '../../support/server-group.ts';
@@ -498,13 +499,18 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     expect(await ok('ls /w; session_info watches')).toEqual(['[a]', 'watches=1']);
   });
 
-  test('sets a watch before it checks whether the znode is readable', async () => {
-    const { ok, ids } = await open();
-    await ok('addWatch /watched-first');
+  test('sets a watch without waiting for the check of its permission', async () => {
+    await using proxy = await startFaultProxy({ port: group.server(1).clientPort });
+    const { ok } = await open({ connectString: proxy.connectString });
+    await ok('create /early');
+    const countWatches = async () => /zk_watch_count\t(\d+)/.exec(await group.server(1).fourLetterWord('mntr'))?.[1];
+    const before = Number(await countWatches());
 
-    const requests = await app.call('requests.history', { connectionId: ids.connectionId, afterSeq: 0 });
-    const sent = requests.filter(({ path }) => path === '/watched-first');
-    expect(sent.map(({ operation }) => operation)).toEqual(['addWatch', 'exists']);
+    proxy.blackhole('toClient');
+    const adding = ok('addWatch /early');
+    await expect.poll(countWatches).toBe(String(before + 1));
+    await proxy.heal();
+    await adding;
   });
 
   test('completes commands, options and paths, with valid quoting', async () => {

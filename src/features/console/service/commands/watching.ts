@@ -31,7 +31,10 @@ const WATCHER_TYPE_FLAGS = [
   ['-r', WatcherType.PersistentRecursive],
 ] as const;
 
-/** Sets the watch before it checks the permission, so that the check delays no event. */
+/**
+ * Sends the check of the permission together with the watch, so that it delays no event. The check goes first, so no
+ * reply is missing once the watch is set.
+ */
 async function addCheckedWatch(
   call: CommandInvocation,
   path: string,
@@ -39,9 +42,9 @@ async function addCheckedWatch(
   watcher: Watcher,
 ): Promise<void> {
   const { client, readOptions } = call;
-  const [, stat] = await Promise.all([
-    client.addWatch(path, mode, watcher, readOptions),
+  const [stat] = await Promise.all([
     getStatIfReadable(client, path, readOptions),
+    client.addWatch(path, mode, watcher, readOptions),
   ]);
 
   // The servers that deny `exists` are those that send no events for an unreadable znode. They accept the watch anyway.
