@@ -277,7 +277,10 @@ async function causeFailover(run, size) {
   const clients = await Promise.all(Array.from({ length: size }, () => connect(connectString)));
   run.resources.defer(async () => void (await Promise.all(clients.map((client) => client.close()))));
   await Promise.all(clients.map((client, n) => client.exists(`/watched-${n}`, { watch: () => undefined })));
-  await api.call('localEnsemble.killServer', { ensembleId, serverId: 1 });
+
+  // A server that has joined late may have no client.
+  const serverId = connectString.split(',').indexOf(`127.0.0.1:${clients[0].server.port}`) + 1;
+  await api.call('localEnsemble.killServer', { ensembleId, serverId });
   await delay(3_000);
   return { backend, connectString };
 }
@@ -293,8 +296,8 @@ const FAILOVER = {
     const open = await prepareClick(
       page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Cluster' }),
     );
-    await measure('failovers in Cluster', open, 'tr, [role=row]', /Server 1 killed/);
-    const row = await prepareClick(page.getByRole('row', { name: /Server 1 killed/ }));
+    await measure('failovers in Cluster', open, 'tr, [role=row]', /Server \d killed/);
+    const row = await prepareClick(page.getByRole('row', { name: /Server \d killed/ }));
     await measure('failover report', row, '[aria-label=Clients]', /Kept/);
   },
   async commands(run, size) {
