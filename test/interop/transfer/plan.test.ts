@@ -16,7 +16,7 @@ import { pickValueForRegularOrSoakRun } from '../../support/soak.ts';
 
 const SEEDS = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 50, soak: 600 }));
 /** These rename an excluded znode, skip a write that an ACL would also forbid, or probe a denied create. */
-const REGRESSION_SEEDS = [80, 189, 237, 375];
+const REGRESSION_SEEDS = [80, 189, 237, 375, 521];
 const OVERWRITE = ['--policy', 'overwrite'];
 const MIRROR = [...OVERWRITE, '--remove-extra'];
 const PRIVATE = `${toDigestId('operator:one')}:cdrwa`;

@@ -68,6 +68,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
       expect(await readValues()).toEqual({ 'application.yml': YAML, old1: 'one', old2: 'two' });
     });
 
+    test('lists both reasons for a znode whose ACL is hidden and whose deletion is denied', async () => {
+      await create({ 'application.yml': YAML, locked: '', 'locked/kept': '' });
+      await create({ 'locked/old': 'one' }, HIDDEN);
+      await world.superuser.setACL(path('locked'), parseAclList('world:anyone:r'), -1);
+      const command = ['import', createFolder(world.home, { kept: '' }), ...at('/locked'), ...MIRROR, '--yes'];
+      expect(getEnd(await runJson(command)).hazards?.map(({ kind }) => kind)).toEqual(['hiddenAcl', 'writeFails']);
+
+      for (const flags of [['--dry-run'], []])
+        expect(await run([...command, '--keep-going', ...flags])).toMatchObject({
+          code: 1,
+          out: expect.stringContaining(`${path('locked/old')}  aclHidden`),
+        });
+    });
+
     test('is the same list in a dry run, and before the first question at a terminal', async () => {
       const command = await arrange();
       const listReasons = (text: string) => text.match(/ {2}- [^\r\n]*/g);

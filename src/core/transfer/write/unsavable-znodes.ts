@@ -21,7 +21,10 @@ export function keepUnsavableZnodes(strategy: NodeWriteStrategy, raise: RaiseHaz
     ...strategy,
     choose(path, a, b, isOwnChange) {
       const choice = strategy.choose(path, a, b, isOwnChange);
-      if (choice?.decision.action !== 'remove' || b === null) return choice;
+      if (choice === null || b === null) return choice;
+      // A job never sends a deletion that is skipped here, so this also applies to one that its plan expects to fail.
+      const { action, plannedAction = action } = choice.decision;
+      if (plannedAction !== 'remove') return choice;
       if (isSkippedEntry(b))
         return skipZnode('unreadable', 'the znode is unreadable, so it cannot be saved for an undo', true);
 
