@@ -8,6 +8,7 @@
  * - An entry lists the znodes that its action wrote, and says whether that was complete (`entry-check.ts`).
  */
 
+import { vi } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { getChangeState } from '#app/history/core/changes.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
@@ -121,7 +122,7 @@ export class MixedHistory {
     let wasOvertaken = false;
     const overtake = async (): Promise<void> => {
       this.observe(change, 'held');
-      await this.#claimNewEntries(change);
+      await this.#claimEntryOfHeld(change);
       await meanwhile?.();
       wasOvertaken = true;
     };
@@ -189,6 +190,18 @@ export class MixedHistory {
     const adoptedPaths = new Set(followsKill ? undone?.deleted.keys() : []);
     const entry = { sides, paths: await window.listChangedPaths(sides), adoptedPaths };
     this.#violation ??= findEntryMismatch(change, entry, outcome, disturbance);
+  }
+
+  /** Creations are recorded in the background. An entry that came later would be credited to the overtaking change. */
+  async #claimEntryOfHeld(change: Change): Promise<void> {
+    const isEntryDue = change.writes.size > 0 && change.undone === undefined && !change.mayLackCreations;
+    await vi.waitUntil(
+      async () => {
+        await this.#claimNewEntries(change);
+        return !isEntryDue || change.id !== undefined;
+      },
+      { timeout: 10_000, interval: 5 },
+    );
   }
 
   async #claimNewEntries(change: Change): Promise<void> {
