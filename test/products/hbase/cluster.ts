@@ -3,7 +3,7 @@
 import { startApacheStandalone } from '../../support/apache.ts';
 import { resolveClasspath } from '../../support/maven.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
-import { startHadoopLauncher, type HadoopLauncher } from '../hadoop/launcher.ts';
+import { HADOOP_VERSION, startHadoopLauncher, type HadoopLauncher } from '../hadoop/launcher.ts';
 import { ProductZnodeRecorder } from '../support/recorder.ts';
 
 export const HBASE_CLIENT_RETRIES = 9;
@@ -16,7 +16,11 @@ export interface HBaseCluster extends HadoopLauncher {
 
 /** Starts ZooKeeper and the launcher JVM, and configures HBase. The caller starts the HBase servers. */
 export async function prepareHBaseCluster(version: string): Promise<HBaseCluster> {
-  const libraries = await resolveClasspath([`org.apache.hbase:hbase-server:${version}-hadoop3`]);
+  const libraries = await resolveClasspath([
+    `org.apache.hbase:hbase-server:${version}-hadoop3`,
+    // The Hadoop that HBase depends on calls Subject.getSubject, which Java 25 rejects.
+    ...['common', 'auth', 'hdfs-client'].map((each) => `org.apache.hadoop:hadoop-${each}:${HADOOP_VERSION}`),
+  ]);
   const zooKeeper = await startApacheStandalone({ config: { maxSessionTimeout: '90000', maxClientCnxns: '0' } });
   const { connectString } = zooKeeper;
   const launcher = await startHadoopLauncher(`hbase-${version}`, libraries, 'test/products/hbase', 'HBaseLauncher');
