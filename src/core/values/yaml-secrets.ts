@@ -22,8 +22,14 @@ const NEIGHBOUR_NAME =
 const COMMENT_SIGN = /#+ ?/;
 /** Captures the name in `*shared`. */
 const ALIAS = /(?<![^\s[,])\*([\w.-]+)/g;
-/** Captures the name in `&shared `. */
-const ANCHOR = /&([\w.-]+)(?!\S) */y;
+/** Captures the name in `&shared `, and includes a tag after it. */
+const ANCHOR = /(?<![^\s[,])&([\w.-]+)(?!\S) *(?:!\S* *)?/g;
+/** Matches the anchor and the tag before a value. */
+const PROPERTIES = /^(?:[&!]\S* *){0,2}/;
+/** Matches a plain value between brackets or braces. */
+const PLAIN_FLOW_VALUE = /[^"'[{\s][^,\]}\n]*/y;
+/** The longest chain of aliases that is followed. Each link takes one pass over the text. */
+const MAX_ALIAS_DEPTH = 8;
 
 interface YamlLine {
   readonly start: number;
@@ -69,28 +75,55 @@ export function* findInYaml(text: string, isSecret: SecretTest, hint = SECRET_NA
   yield* findInComments(text, comments, parents, undefined, isSecret);
 }
 
-/** In `password: *shared`, the secret is the value that has the anchor, whatever its own name. */
+/** In `password: *shared`, the secret is the value that has the anchor, whatever its own name. It may hold more aliases. */
 export function* findAnchoredSecrets(text: string, secrets: readonly SecretSpan[]): Generator<FoundSecret> {
-  const aliases = secrets.flatMap(({ start, end }) => [...text.slice(start, end).matchAll(ALIAS)]);
-  const names = new Set(aliases.map(([, name]) => name));
-  if (names.size === 0) return;
+  let found = secrets;
+  for (let depth = 0; depth < MAX_ALIAS_DEPTH; depth++) {
+    const aliases = found.flatMap(({ start, end }) => [...text.slice(start, end).matchAll(ALIAS)]);
+    if (aliases.length === 0) return;
 
+    found = [...findAnchoredValues(text, new Set(aliases.map(([, name = '']) => name)))];
+    yield* found;
+  }
+}
+
+function* findAnchoredValues(text: string, names: ReadonlySet<string>): Generator<FoundSecret> {
   const parents: Parent[] = [];
   for (const line of readLines(text, /&/, () => parents.length === 0)) {
     if (line.commentColumn !== null) continue;
 
     closeParents(parents, line.indent);
-    const [anchor = '', name = ''] = matchAt(ANCHOR, text, line.valueStart) ?? [];
-    if (parents.at(-1)?.hasValue) {
-      yield locateWholeLine(text, line);
-    } else if (parents.length > 0) {
-      yield* visitSetting(text, line, parents, () => true);
-    } else if (names.has(name)) {
-      const valueStart = line.valueStart + anchor.length;
-      const startsBlock = /[|>]/.test(text.charAt(valueStart));
-      if (line.hasValue && !startsBlock) yield locateScalar(text, valueStart);
-      parents.push({ indent: line.indent, name, hasValue: line.hasValue });
+    if (parents.at(-1)?.hasValue) yield locateWholeLine(text, line);
+    else if (parents.length > 0) yield* visitSetting(text, line, parents, () => true);
+    else yield* visitAnchors(text, line, parents, names);
+  }
+}
+
+/** Yields the line's values that have one of the anchors. If that is its whole value, adds the line to `parents`. */
+function* visitAnchors(
+  text: string,
+  { valueStart, indent, hasValue }: YamlLine,
+  parents: Parent[],
+  names: ReadonlySet<string>,
+): Generator<SecretSpan> {
+  const value = matchAt(REST_OF_LINE, text, valueStart)?.[0] ?? '';
+  const propertiesLength = PROPERTIES.exec(value)?.[0].length ?? 0;
+  let maskedEnd = 0;
+
+  for (const { index, 0: anchor, 1: name = '' } of value.matchAll(ANCHOR)) {
+    const start = valueStart + index + anchor.length;
+    if (!names.has(name) || start < maskedEnd) continue;
+
+    if (index < propertiesLength) {
+      parents.push({ indent, name, hasValue });
+      if (hasValue && !/[|>]/.test(text.charAt(start))) yield locateScalar(text, start);
+      return;
     }
+
+    const plain = matchAt(PLAIN_FLOW_VALUE, text, start)?.[0];
+    const span = plain === undefined ? locateScalar(text, start) : trimSpan(text, start, start + plain.length);
+    maskedEnd = span.end;
+    yield span;
   }
 }
 
