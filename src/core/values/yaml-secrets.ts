@@ -26,8 +26,12 @@ const ALIAS = /(?<![^\s[,])\*([\w.-]+)/g;
 const ANCHOR = /(?<![^\s[,])&([\w.-]+)(?!\S) *(?:!\S* *)?/g;
 /** Matches the anchor and the tag before a value. */
 const PROPERTIES = /^(?:[&!]\S* *){0,2}/;
-/** Matches a plain value between brackets or braces. */
-const PLAIN_FLOW_VALUE = /[^"'[{\s][^,\]}\n]*/y;
+/** Matches what may end or nest a value between brackets or braces, and the quoted text in which that does not count. */
+const FLOW_TOKEN = /(?<![^\s[{,:])(?:"(?:[^"\\\r\n]|\\.){0,65536}"?|'[^'\r\n]*'?)|[[\]{},\r\n]/g;
+/** Matches at the start of a line if the previous one ends with a bracket, a brace or a comma. */
+const AFTER_OPEN_LINE = /(?<=[[{,] *\r?\n)/y;
+/** Matches a line such as `<<: *defaults` or `<<: [*a, *b]`. */
+const MERGE = /^<<: \[?\*[\w.*, -]+\]?$/;
 /** The longest chain of aliases that is followed. Each link takes one pass over the text. */
 const MAX_ALIAS_DEPTH = 8;
 
@@ -41,6 +45,8 @@ interface YamlLine {
   readonly isListItem: boolean;
   /** The indentation, including dashes. A comment has the one that it would have without its sign. */
   readonly indent: number;
+  /** The indentation, without dashes. */
+  readonly column: number;
   /** The column of the `#` that starts the line, or null if the line is not a comment. */
   readonly commentColumn: number | null;
 }
@@ -51,6 +57,8 @@ interface Parent {
   /** The dotted name, starting at the outermost secret. */
   readonly name: string;
   readonly hasValue: boolean;
+  /** Set for an anchor without a name, as in `- &shared`. A line that starts further left ends its value. */
+  readonly minColumn?: number;
 }
 
 /** @param hint Matches a part of every secret name. */
@@ -83,48 +91,81 @@ export function* findAnchoredSecrets(text: string, secrets: readonly SecretSpan[
     if (aliases.length === 0) return;
 
     found = [...findAnchoredValues(text, new Set(aliases.map(([, name = '']) => name)))];
-    yield* found;
+    // A merge only names other maps, and is invalid with a placeholder.
+    yield* found.filter(({ start, end }) => !MERGE.test(text.slice(start, end)));
   }
 }
 
 function* findAnchoredValues(text: string, names: ReadonlySet<string>): Generator<FoundSecret> {
   const parents: Parent[] = [];
+  let maskedEnd = 0;
+
   for (const line of readLines(text, /&/, () => parents.length === 0)) {
     if (line.commentColumn !== null) continue;
 
-    closeParents(parents, line.indent);
+    closeAnchoredParents(parents, line);
     if (parents.at(-1)?.hasValue) yield locateWholeLine(text, line);
     else if (parents.length > 0) yield* visitSetting(text, line, parents, () => true);
-    else yield* visitAnchors(text, line, parents, names);
+    else yield* visitAnchors(line);
+  }
+
+  /** Yields the line's values that have one of the anchors. */
+  function* visitAnchors(line: YamlLine): Generator<SecretSpan> {
+    const value = matchAt(REST_OF_LINE, text, line.valueStart)?.[0] ?? '';
+    const propertiesLength = PROPERTIES.exec(value)?.[0].length ?? 0;
+
+    for (const { index, 0: anchor, 1: name = '' } of value.matchAll(ANCHOR)) {
+      const start = line.valueStart + index + anchor.length;
+      if (!names.has(name) || start < maskedEnd) continue;
+
+      if (index < propertiesLength && !continuesFlow(text, line)) {
+        parents.push(toAnchoredParent(text, line, name, start));
+        if (line.hasValue && !startsBlockAt(text, start)) yield locateScalar(text, start);
+        return;
+      }
+
+      const span = locateFlowValue(text, start);
+      maskedEnd = span.end;
+      yield span;
+    }
   }
 }
 
-/** Yields the line's values that have one of the anchors. If that is its whole value, adds the line to `parents`. */
-function* visitAnchors(
-  text: string,
-  { valueStart, indent, hasValue }: YamlLine,
-  parents: Parent[],
-  names: ReadonlySet<string>,
-): Generator<SecretSpan> {
-  const value = matchAt(REST_OF_LINE, text, valueStart)?.[0] ?? '';
-  const propertiesLength = PROPERTIES.exec(value)?.[0].length ?? 0;
-  let maskedEnd = 0;
+function closeAnchoredParents(parents: Parent[], { column, indent }: YamlLine): void {
+  if (column < (parents[0]?.minColumn ?? 0)) parents.length = 0;
 
-  for (const { index, 0: anchor, 1: name = '' } of value.matchAll(ANCHOR)) {
-    const start = valueStart + index + anchor.length;
-    if (!names.has(name) || start < maskedEnd) continue;
+  // The dashes of `- - item` do not make it a continuation of the previous value.
+  const last = parents.at(-1);
+  if (last?.hasValue && column <= last.indent) parents.pop();
+  closeParents(parents, indent);
+}
 
-    if (index < propertiesLength) {
-      parents.push({ indent, name, hasValue });
-      if (hasValue && !/[|>]/.test(text.charAt(start))) yield locateScalar(text, start);
-      return;
-    }
+const startsBlockAt = (text: string, position: number): boolean => /[|>]/.test(text.charAt(position));
 
-    const plain = matchAt(PLAIN_FLOW_VALUE, text, start)?.[0];
-    const span = plain === undefined ? locateScalar(text, start) : trimSpan(text, start, start + plain.length);
-    maskedEnd = span.end;
-    yield span;
+/** Below `- &shared`, the value has the same indentation as its anchor. */
+function toAnchoredParent(text: string, line: YamlLine, name: string, valueStart: number): Parent {
+  const { indent, hasValue } = line;
+  const isAlone = line.name === undefined && (!hasValue || startsBlockAt(text, valueStart));
+  return isAlone ? { indent: indent - 1, name, hasValue, minColumn: indent } : { indent, name, hasValue };
+}
+
+/** Whether the line is inside brackets or braces that an earlier line has opened, and ends with their punctuation. */
+function continuesFlow(text: string, { start, valueStart }: YamlLine): boolean {
+  if (matchAt(AFTER_OPEN_LINE, text, start) === null) return false;
+  return /[[\]{},]/.test(text.charAt(locateScalar(text, valueStart).end - 1));
+}
+
+/** Locates a value between brackets or braces. Only a nested list or map may continue on the next line. */
+function locateFlowValue(text: string, start: number): SecretSpan {
+  if (/["']/.test(text.charAt(start))) return locateScalar(text, start);
+
+  let depth = 0;
+  for (const { 0: token, index } of text.slice(start).matchAll(FLOW_TOKEN)) {
+    if ('[{'.includes(token)) depth++;
+    else if (depth === 0 && ',]}\r\n'.includes(token)) return trimSpan(text, start, start + index);
+    else if (']}'.includes(token)) depth--;
   }
+  return trimSpan(text, start, text.length);
 }
 
 /** Skips empty lines. While `isIdle`, only a secret name matters, so it also skips the lines without a hint. */
@@ -156,6 +197,7 @@ function* readLines(text: string, hint: RegExp, isIdle: () => boolean): Generato
       startsBlock: next === '|' || next === '>',
       isListItem: margin.includes('-'),
       indent: margin.replace(COMMENT_SIGN, '').length,
+      column: margin.length - margin.trimStart().length,
       commentColumn: margin.includes('#') ? margin.indexOf('#') : null,
     };
   }
