@@ -501,7 +501,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
 
   test('sets a watch without waiting for the check of its permission', async () => {
     await using proxy = await startFaultProxy({ port: group.server(1).clientPort });
-    const { ok } = await open({ connectString: proxy.connectString });
+    const { ok, ids } = await open({ connectString: proxy.connectString });
     await ok('create /early');
     const countWatches = async () => /zk_watch_count\t(\d+)/.exec(await group.server(1).fourLetterWord('mntr'))?.[1];
     const before = Number(await countWatches());
@@ -511,6 +511,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     await expect.poll(countWatches).toBe(String(before + 1));
     await proxy.heal();
     await adding;
+
+    // With the watch last, a connection that breaks after its reply cannot fail the command.
+    const requests = await app.call('requests.history', { connectionId: ids.connectionId, afterSeq: 0 });
+    const sent = requests.filter(({ path }) => path === '/early').map(({ operation }) => operation);
+    expect(sent.slice(-2)).toEqual(['exists', 'addWatch']);
   });
 
   test('completes commands, options and paths, with valid quoting', async () => {
