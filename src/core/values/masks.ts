@@ -126,7 +126,7 @@ function locateValue(text: string, kind: TextValueKind, nameStart: number, start
  *
  * @param path The name or the path of the znode, if the text is its value.
  */
-export function findMaskedSpans(text: string, path = ''): SecretSpan[] {
+export function findMaskedSpans(text: string, path = '', { followsAliases = true } = {}): SecretSpan[] {
   let kind: TextValueKind | undefined;
   let isTableMetadata: boolean | undefined;
   /** The values of names such as `secrets.url`. They are searched further, because a secret in them may be longer. */
@@ -152,7 +152,7 @@ export function findMaskedSpans(text: string, path = ''): SecretSpan[] {
     return context !== null && isIdentifierKey(value, context);
   }
 
-  const spans = findSecretSpans(text, path, { locate, isExempt: isExemptName, isReadable });
+  const spans = findSecretSpans(text, path, { locate, isExempt: isExemptName, isReadable, followsAliases });
   return mergeSpans([...spans, ...doubtful]);
 }
 

@@ -91,7 +91,7 @@ export function* findAnchoredSecrets(text: string, secrets: readonly SecretSpan[
     if (aliases.length === 0) return;
 
     found = [...findAnchoredValues(text, new Set(aliases.map(([, name = '']) => name)))];
-    // A merge only names other maps, and is invalid with a placeholder.
+    // A merge only names other maps.
     yield* found.filter(({ start, end }) => !MERGE.test(text.slice(start, end)));
   }
 }

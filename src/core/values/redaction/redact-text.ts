@@ -41,8 +41,14 @@ export function redactText(text: string, name = '', depth = 0): string | null {
 
   const decoded = depth < MAX_EMBEDDING_DEPTH ? replaceDecodedSecrets(original, name, depth) : original;
   if (decoded === null) return null;
-  return replaceMasks(decoded, decoded === original ? masks : findMaskedSpans(decoded.text, name))?.text ?? null;
+
+  const hasSameMasks = decoded === original && !(syntax === 'yaml' && text.includes('&'));
+  return replaceMasks(decoded, hasSameMasks ? masks : findMasks(decoded, name))?.text ?? null;
 }
+
+/** The masks only estimate where an anchored value ends, whereas the fields of YAML know it. */
+const findMasks = ({ text, syntax }: ParsedText, name: string): SecretSpan[] =>
+  findMaskedSpans(text, name, { followsAliases: syntax !== 'yaml' });
 
 /** Returns null if the changed text no longer parses. */
 const reparse = (parsed: ParsedText, text: string): ParsedText | null =>
@@ -57,7 +63,7 @@ function replaceDecodedSecrets(original: ParsedText, name: string, depth: number
   if (splices.length === 0) return original;
 
   // The other masks come first, because a splice may remove what identifies them, such as a PEM key's first line.
-  const masked = replaceMasks(original, excludeSpliced(findMaskedSpans(original.text, name), splices));
+  const masked = replaceMasks(original, excludeSpliced(findMasks(original, name), splices));
   if (masked === null) return null;
 
   const remaining = masked === original ? splices : listDecodedSecrets(masked, depth);

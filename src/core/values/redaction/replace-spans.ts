@@ -77,13 +77,22 @@ function keepNullsAndAnchors({ text, syntax, fields }: ParsedText, spans: readon
   });
 }
 
-/** In `password: *shared`, the secret is the value that has the anchor. */
+/** In `password: *shared`, the secret is the value that has the anchor. It may hold more aliases. */
 function findAliasedValues({ text, fields }: ParsedText, spans: readonly SecretSpan[]): SecretSpan[] {
   const aliases = fields.filter(({ kind }) => kind === 'alias');
   const masked = spans.flatMap(createOverlapFinder(aliases));
   const names = new Set(masked.flatMap((field) => (field.kind === 'alias' ? field.name : [])));
 
-  return listAllFields(fields.filter(({ anchor }) => anchor !== undefined && names.has(anchor)))
+  const byAnchor = Map.groupBy(fields, ({ anchor }) => anchor);
+  const values = new Set<Field>();
+  // The loop also visits the names that it adds.
+  for (const name of names)
+    for (const field of listAllFields(byAnchor.get(name)?.filter((each) => !values.has(each)) ?? [])) {
+      values.add(field);
+      if (field.kind === 'alias') names.add(field.name);
+    }
+
+  return [...values]
     .filter((field) => field.kind === 'scalar' && field.type !== 'null')
     .map(({ range }) => trimSpan(text, range.start, range.end));
 }
