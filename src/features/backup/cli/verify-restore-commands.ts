@@ -66,7 +66,7 @@ export function addRestoreCommand(backup: Command, onParsed: (task: RestoreTask)
       parseEpochArgument,
     )
     .option('--keep-sessions', 'keep the sessions and their ephemeral znodes (two clients may then hold one lock)')
-    .option('--accept-incomplete', 'restore an export that has only a subtree, or lacks znodes or password hashes')
+    .option('--accept-incomplete', 'restore an export of a chroot, or one that lacks znodes or password hashes')
     .addOption(createIdentityOption())
     .option('--json', 'print JSON')
     .allowExcessArguments(false)

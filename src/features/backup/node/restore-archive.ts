@@ -38,7 +38,7 @@ export interface RestoreOptions {
   readonly at?: { readonly zxid: bigint } | { readonly atMs: number } | undefined;
   readonly identityFile?: string | undefined;
   readonly keepSessions?: boolean | undefined;
-  /** Whether to restore an export that has only a subtree, or that lacks znodes or password hashes. */
+  /** Whether to restore an export of a chroot, or one that lacks znodes or password hashes. */
   readonly acceptsIncomplete?: boolean | undefined;
   readonly epoch?: number | undefined;
   readonly signal: CancelSignal;
