@@ -12,7 +12,7 @@ import { startCommandDrivenJvm, type CommandDrivenJvm } from './support/command-
 import { compileJava } from './support/processes.ts';
 import { ProductZnodeRecorder } from './support/recorder.ts';
 
-const VERSION = '3.3.5';
+const VERSION = '3.3.7';
 /**
  * A host name that resolves to 127.0.0.1. The address itself cannot be used, because Dubbo replaces it with 0.0.0.0.
  */
