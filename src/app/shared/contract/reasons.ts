@@ -2,7 +2,7 @@
 
 import type { TranslatableMessage } from '#core/model/errors.ts';
 
-export const FAILURE_REASON_NAMES = ['secretsMissing', 'ancestorAclUnknown'] as const;
+export const FAILURE_REASON_NAMES = ['secretsMissing', 'ancestorAclUnknown', 'unsavable'] as const;
 
 /**
  * Maps the app and each feature to the names of its translatable failure messages. A feature adds its entry by

@@ -11,6 +11,7 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { serviceMessages } from '#core/messages/service.ts';
+import { createFailureReason } from '../../shared/contract/reasons.ts';
 import type { Failure } from '../../shared/contract/shapes.ts';
 import type { DeleteOutcome } from '../../znodes/contract/deletion.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
@@ -81,8 +82,7 @@ export class DeleteRun {
     this.#preferAtomic = preferAtomic && undeletable.length === 0;
     for (const path of undeletable)
       this.#reportNotDeleted(path, createFailure('server', 'NotEmpty', serviceMessages.childrenUnlistable(), path));
-    for (const path of unsavable)
-      this.#reportNotDeleted(path, createFailure('usage', 'NotUndoable', jobMessages.notUndoable({ path }), path));
+    for (const path of unsavable) this.#reportNotDeleted(path, createUnsavableFailure(path));
   }
 
   async run(): Promise<DeleteOutcome> {
@@ -287,6 +287,11 @@ function findSkipReason(node: NodeToDelete, image: ZnodeBeforeImage | null): Ski
   // Only a higher version counts as a change. A lower version comes from a server that lags behind.
   const dataChanged = node.version >= 0 && stat.version > node.version;
   return dataChanged || stat.aversion > (node.aversion ?? Infinity) ? 'modified' : null;
+}
+
+function createUnsavableFailure(path: string): Failure {
+  const reason = createFailureReason('unsavable', {});
+  return createFailure('usage', 'NotUndoable', jobMessages.notUndoable({ path }), path, reason);
 }
 
 function toSkipFailure(path: string, reason: Exclude<SkipReason, 'gone'>): Failure {

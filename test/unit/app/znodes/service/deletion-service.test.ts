@@ -352,6 +352,8 @@ describe('a large deletion', () => {
     const { left } = await remove();
 
     expect(left.filter(({ failure }) => failure.code === 'NotUndoable')).toHaveLength(596);
+    // Without a reason, the window would show the text for a value that was not saved.
+    expect(left[0]?.failure.reason?.key).toBe('reason.unsavable');
     expect((await listJournaled(h)).filter(({ obstacle }) => obstacle === 'aclMasked')).toEqual([]);
   });
 

@@ -295,5 +295,7 @@ export const reasonMessages = {
   moveWouldNot:
     'This move would not delete the source, because the source and the target would still differ after the znodes are copied. Missing or different znodes: {nodes} (the first is {path}).',
   secretsMissing: 'Cannot open {name} without these credentials: {what}',
+  unsavable:
+    'The znode is unreadable or has a hidden ACL, so it cannot be saved for an undo. Add credentials with READ and ADMIN permission.',
   ancestorAclUnknown: 'This session cannot read the complete ACL of {path}, so new znodes cannot inherit that ACL',
 };

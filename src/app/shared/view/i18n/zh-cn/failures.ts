@@ -284,5 +284,6 @@ export const reasonMessages: TranslationOf<typeof enReason> = {
   moveWouldNot:
     '复制完成后，目标中仍会有 {nodes} 个节点缺失或与源不一致（第一个是 {path}），因此本次移动不会删除源节点。',
   secretsMissing: '需要先提供以下凭据才能打开 {name}：{what}',
+  unsavable: '此节点无法读取或 ACL 被隐藏，无法为撤销而保存。请添加具有 READ 和 ADMIN 权限的凭据。',
   ancestorAclUnknown: '当前会话无法读取 {path} 的完整 ACL，因此新节点无法继承该 ACL',
 };
