@@ -134,7 +134,8 @@ export const EDIT_ACTIONS: ModelActions = {
       const { rows } = driver.shown;
       const at = rows.findIndex((row) => row.path === path && row.note === null);
       const { path: next = null, note } = (at < 0 ? undefined : rows[at + 1]) ?? {};
-      if (next === null || note !== null || !model.listSubtree(next).every((each) => model.canRead(each))) return;
+      if (next === null || note !== null || !model.listSubtree(next).every((each) => model.canSaveForUndo(each)))
+        return;
       await page.keyboard.press('ArrowDown');
       await page.keyboard.press('Delete');
       await page.locator('[role=dialog] footer button:enabled', { hasText: 'Delete' }).press('Enter');

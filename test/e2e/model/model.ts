@@ -61,6 +61,11 @@ export class WindowModel {
     return permits(this.server.get(path), Perms.READ);
   }
 
+  /** A deletion skips any other znode. Each ACL that withholds ADMIN has a digest entry, which is then hidden. */
+  canSaveForUndo(path: string): boolean {
+    return this.canRead(path) && permits(this.server.get(path), Perms.ADMIN);
+  }
+
   /** Returns the paths of a subtree, parents first. */
   listSubtree(root: string): string[] {
     return [...this.expected.keys()].filter((path) => isInSubtree(path, root)).sort();
