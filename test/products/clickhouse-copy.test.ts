@@ -74,10 +74,16 @@ async function createAndCopyTable(table: string, ...options: string[]): Promise<
   return err;
 }
 
-test('without --keep-counters, the copy warns, and an acknowledged insert is lost', async () => {
-  expect(await createAndCopyTable('plain')).toContain('Use --keep-counters');
+test('by default, the table accepts and replicates a new row', async () => {
+  await createAndCopyTable('plain');
   await cluster.sql('ch1', 'INSERT INTO plain (id) VALUES (100)');
-  expect(await countRows('ch1', 'plain')).toBe(ORIGINAL_ROWS);
+  await waitForRows('plain', ORIGINAL_ROWS + 1);
+});
+
+test('with --no-keep-counters, the copy warns, and an acknowledged insert is lost', async () => {
+  expect(await createAndCopyTable('reset', '--no-keep-counters')).toContain('sequence counter');
+  await cluster.sql('ch1', 'INSERT INTO reset (id) VALUES (100)');
+  expect(await countRows('ch1', 'reset')).toBe(ORIGINAL_ROWS);
 });
 
 test('with --keep-counters, the table accepts and replicates new rows', async () => {
@@ -99,7 +105,7 @@ test('delete --where keeps the log entries that a stopped replica needs', async 
   for (const id of [200, 201]) await cluster.sql('ch1', `INSERT INTO kept (id) VALUES (${id})`);
   const command = ['delete', servers.connectString, `${TABLES}/kept/log`, '--where', 'name log-*', '--yes'];
   const { out, err } = await zooscope(...command);
-  expect([out, err]).toEqual([expect.stringMatching(/\d+ deleted/), expect.stringContaining('still in use')]);
+  expect([out, err]).toEqual([expect.stringMatching(/\d+ deleted/), expect.stringContaining('still needs them')]);
   await cluster.start('ch2');
   await waitForRows('kept', ORIGINAL_ROWS + 5);
 });

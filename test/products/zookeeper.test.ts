@@ -107,7 +107,7 @@ test(
       memory: 'ok',
       errors: 'ok',
       sessions: 'ok',
-      fsync: expect.stringMatching(/^(fine|warning)/),
+      fsync: expect.stringMatching(/^(ok|warning)/),
       version: 'unknown advisories',
     });
     expect(await listFindings(recorder)).toEqual(['noSpare confirmed']);
