@@ -36,6 +36,8 @@ export async function startHadoopLauncher(
   for (const webApp of ['hdfs', 'journal', 'static']) mkdirSync(join(classes, 'webapps', webApp), { recursive: true });
   const process = startJava(name, [classes, FOLDER, libraries].join(delimiter), [
     ...OPENED_PACKAGES.map((each) => `--add-opens=java.base/${each}=ALL-UNNAMED`),
+    // Without this, the Netty of HBase 2.5 closes every connection.
+    '--sun-misc-unsafe-memory-access=allow',
     '-Djava.net.preferIPv4Stack=true',
     mainClass,
   ]);
