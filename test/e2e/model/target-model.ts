@@ -67,6 +67,8 @@ export interface ModelDeletion {
   readonly connection: ModelConnection;
   readonly path: string;
   address: string;
+  /** Set for a job that was resumed at another address. Its first run may have left an entry with the earlier one. */
+  hasMoved?: boolean;
 }
 
 export const isAtSameAddress = ({ connection, address }: ModelDeletion): boolean =>

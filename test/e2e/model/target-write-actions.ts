@@ -99,7 +99,10 @@ const CONSOLE_ACTIONS: ModelActions<TargetDriver> = {
   },
   consoleUndo: {
     weight: 3,
-    canRun: (driver) => isConsoleIdle(driver) && findUndoable(driver) !== undefined,
+    canRun(driver) {
+      const deletion = findUndoable(driver);
+      return isConsoleIdle(driver) && deletion !== undefined && !deletion.hasMoved;
+    },
     async run(driver) {
       const deletion = findUndoable(driver)!;
       const query = { profileId: null, path: deletion.path, below: true, from: 0, count: 1 };
@@ -170,6 +173,7 @@ const DIALOG_ACTIONS: ModelActions<TargetDriver> = {
       await getActivityRows(page, `Delete ${model.dialog.path}`).getByRole('button', { name: 'Undo…' }).click();
       const dialog = page.getByRole('dialog');
       await dialog.getByRole('listbox', { name: 'Differences' }).or(dialog.getByRole('checkbox')).waitFor();
+      if (await dialog.getByText('both ensembles').isVisible()) throw new Error('window: the undo names two ensembles');
     },
   },
   /** The user confirms another address only if the ensemble has really moved there. */
@@ -183,7 +187,9 @@ const DIALOG_ACTIONS: ModelActions<TargetDriver> = {
       const name = new RegExp(`^${connection.canWrite ? '' : 'Allow writes and '}${request.kind} 2`, 'i');
       const button = dialog.getByRole('button', { name });
       const isPermitted = isAtSameLocation(request);
-      if (isAtSameLocation(request) && !isAtSameAddress(request)) await dialog.getByRole('checkbox').check();
+      const consent = dialog.getByRole('checkbox');
+      const needsConsent = !isAtSameAddress(request) || (request.hasMoved && (await consent.isVisible()));
+      if (isPermitted && needsConsent) await consent.check();
       if (isPermitted || (await button.isEnabled())) await button.click();
       else await dialog.getByRole('button', { name: 'Cancel' }).click();
       await dialog.waitFor({ state: 'detached' });
@@ -275,6 +281,7 @@ const JOB_ACTIONS: ModelActions<TargetDriver> = {
       if (job.state === 'ended' && job.connection.canWrite && isAtSameLocation(job) && !isAtSameAddress(job)) {
         await tab.getByRole('button', { name: 'Resume on this ensemble' }).click();
         job.address = job.connection.active.address;
+        job.hasMoved = true;
       }
       if (isAtSameAddress(job) && job.connection.canWrite) {
         await pause.waitFor();

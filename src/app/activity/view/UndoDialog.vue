@@ -190,7 +190,7 @@ async function undo(): Promise<void> {
       ><ConnectionBadge :connection-id="connectionId"
     /></template>
     <JobRoute v-if="moveJob" :job="moveJob" />
-    <p v-else-if="laterSides.length > 0" class="sentence">
+    <p v-else-if="connectionIds.length > 1" class="sentence">
       {{ t('activity.onEnsembles', { names: connectionIds.map((id) => connections.byId.get(id)?.name).join(' → ') }) }}
     </p>
     <div v-if="preview" :title="describeRecreation(operation, preview)">
