@@ -208,7 +208,7 @@ interface Evidence {
 function isSkipJustified(path: string, reason: string, { operation, undo, history }: Evidence): boolean {
   if (reason === 'unconfirmed') return operation.hadFaults;
   const others = [...undo.reported].filter(([other]) => other !== path);
-  if (reason === 'sourceNotRestored' || reason === 'allOrNothing')
+  if (['sourceNotRestored', 'allOrNothing', 'writesFailed'].includes(reason))
     return others.some(([, why]) => why !== reason && why !== 'ephemeral');
   if (reason === 'onlyCopy' && lacksOriginal({ operation, undo, history })) return true;
   const related = (other: string): boolean => isInSubtree(other, path) || isInSubtree(path, other);

@@ -35,6 +35,7 @@ const REASONS = [
   'parentMissing',
   'ephemeral',
   'allOrNothing',
+  'writesFailed',
   'onlyCopy',
 ];
 type Interference = 'setData' | 'setAcl' | 'createChild' | 'delete' | 'recreate';
