@@ -125,8 +125,9 @@ function locateValue(text: string, kind: TextValueKind, nameStart: number, start
  * Returns the ranges to mask, sorted and without overlaps.
  *
  * @param path The name or the path of the znode, if the text is its value.
+ * @param skippedAliases See `MaskRules`.
  */
-export function findMaskedSpans(text: string, path = '', { followsAliases = true } = {}): SecretSpan[] {
+export function findMaskedSpans(text: string, path = '', skippedAliases?: ReadonlySet<number>): SecretSpan[] {
   let kind: TextValueKind | undefined;
   let isTableMetadata: boolean | undefined;
   /** The values of names such as `secrets.url`. They are searched further, because a secret in them may be longer. */
@@ -152,7 +153,7 @@ export function findMaskedSpans(text: string, path = '', { followsAliases = true
     return context !== null && isIdentifierKey(value, context);
   }
 
-  const spans = findSecretSpans(text, path, { locate, isExempt: isExemptName, isReadable, followsAliases });
+  const spans = findSecretSpans(text, path, { locate, isExempt: isExemptName, isReadable, skippedAliases });
   return mergeSpans([...spans, ...doubtful]);
 }
 

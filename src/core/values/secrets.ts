@@ -30,8 +30,8 @@ export interface MaskRules {
   readonly isExempt: (name: string) => boolean;
   /** Says that a value is no secret, although its name or its position suggests one. */
   readonly isReadable: (found: FoundSecret) => boolean;
-  /** Whether to search for the YAML anchors that secrets refer to. */
-  readonly followsAliases: boolean;
+  /** The positions of the YAML aliases whose anchors the caller finds by itself. */
+  readonly skippedAliases: ReadonlySet<number> | undefined;
 }
 
 /**
@@ -72,9 +72,9 @@ export function findSecretSpans(text: string, path = '', rules?: MaskRules): Sec
 
   const listHidden = (found: FoundSecret[]) => found.filter(isHidden).map(({ start, end }) => ({ start, end }));
   const direct = mergeSpans([...spans, ...locateNamedValues(named, locate, rules), ...listHidden(others)]);
-  if (rules?.followsAliases === false || !text.includes('&')) return direct;
+  if (!text.includes('&')) return direct;
 
-  return mergeSpans([...direct, ...listHidden([...findAnchoredSecrets(text, direct)])]);
+  return mergeSpans([...direct, ...listHidden([...findAnchoredSecrets(text, direct, rules?.skippedAliases)])]);
 }
 
 function locateNamedValues(

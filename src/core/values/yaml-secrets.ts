@@ -84,10 +84,16 @@ export function* findInYaml(text: string, isSecret: SecretTest, hint = SECRET_NA
 }
 
 /** In `password: *shared`, the secret is the value that has the anchor, whatever its own name. It may hold more aliases. */
-export function* findAnchoredSecrets(text: string, secrets: readonly SecretSpan[]): Generator<FoundSecret> {
+export function* findAnchoredSecrets(
+  text: string,
+  secrets: readonly SecretSpan[],
+  skippedAliases?: ReadonlySet<number>,
+): Generator<FoundSecret> {
   let found = secrets;
   for (let depth = 0; depth < MAX_ALIAS_DEPTH; depth++) {
-    const aliases = found.flatMap(({ start, end }) => [...text.slice(start, end).matchAll(ALIAS)]);
+    const aliases = found.flatMap(({ start, end }) =>
+      [...text.slice(start, end).matchAll(ALIAS)].filter(({ index }) => !skippedAliases?.has(start + index)),
+    );
     if (aliases.length === 0) return;
 
     found = [...findAnchoredValues(text, new Set(aliases.map(([, name = '']) => name)))];

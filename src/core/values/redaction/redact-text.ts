@@ -46,9 +46,11 @@ export function redactText(text: string, name = '', depth = 0): string | null {
   return replaceMasks(decoded, hasSameMasks ? masks : findMasks(decoded, name))?.text ?? null;
 }
 
-/** The masks only estimate where an anchored value ends, whereas the fields of YAML know it. */
-const findMasks = ({ text, syntax }: ParsedText, name: string): SecretSpan[] =>
-  findMaskedSpans(text, name, { followsAliases: syntax !== 'yaml' });
+/** The masks only estimate where an anchored value ends, so they follow only the aliases in strings and comments. */
+function findMasks({ text, fields }: ParsedText, name: string): SecretSpan[] {
+  const parsedAliases = new Set(fields.filter(({ kind }) => kind === 'alias').map(({ range }) => range.start));
+  return findMaskedSpans(text, name, parsedAliases);
+}
 
 /** Returns null if the changed text no longer parses. */
 const reparse = (parsed: ParsedText, text: string): ParsedText | null =>

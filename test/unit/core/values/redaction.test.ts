@@ -28,6 +28,8 @@ test.each([
   ['a: 1\npassword: #abc\n', 'a: 1\npassword: # REDACTED\n'],
   ['password: &p b\nc: *p\n', 'password: &p REDACTED\nc: *p\n'],
   ['a: [\n  1, # c\n  &p b,\n  2\n]\ntoken: *p\n', 'a: [\n  1, # c\n  &p REDACTED,\n  2\n]\ntoken: REDACTED\n'],
+  ['app.yml: |\n  a: &p b\n  password: *p\n', 'app.yml: |\n  a: &p REDACTED\n  password: REDACTED\n'],
+  ['a: &p b\n# password: *p\n', 'a: &p REDACTED\n# password: REDACTED\n'],
   ['a: {b: &p {c: d}, e: 1}\ncredentials: *p\n', 'a: {b: &p {c: REDACTED}, e: 1}\ncredentials: REDACTED\n'],
   ['a: &a {b: c}\nd: &d\n  <<: *a\ncredentials: *d\n', 'a: &a {b: REDACTED}\nd: &d\n  <<: *a\ncredentials: REDACTED\n'],
   ['a: &p\n  b: c\n  d:\ncredentials: *p\n', 'a: &p\n  b: REDACTED\n  d:\ncredentials: REDACTED\n'],
