@@ -185,7 +185,7 @@ async function undo(): Promise<void> {
     @close="emit('close')"
   >
     <template
-      v-if="!moveJob && laterSides.length === 0 && !workbench.isMixed && connection?.environment !== 'production'"
+      v-if="!moveJob && connectionIds.length === 1 && !workbench.isMixed && connection?.environment !== 'production'"
       #header
       ><ConnectionBadge :connection-id="connectionId"
     /></template>
