@@ -7,8 +7,11 @@ import {
   createUndoFailedOutcome,
   decideUndo,
   didUndoRestoreZnode,
+  isUncounted,
+  keepsCreatedZnodes,
   type CurrentZnodeAtUndoPath,
   type UndoDecisionInput,
+  type UndoOutcome,
 } from '#app/history/service/undo-rules.ts';
 import { OPEN_ACL, parseAcl, READ_ACL } from '#core/model/acl.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
@@ -26,6 +29,7 @@ const OWN = Buffer.from('own');
 const FOREIGN = Buffer.from('foreign');
 const NO_ADMIN_ACL = [parseAcl('world:anyone:cdrw')!];
 const QUOTA_USAGE = '/zookeeper/quota/a/zookeeper_stats';
+const FROM_ARCHIVE = { czxid: 0n, createdIn: { firstZxid: 1n, lastZxid: 9n, firstTime: 0n } };
 const UNREADABLE = {
   data: null,
   acl: null,
@@ -44,11 +48,16 @@ const DEFAULTS = {
 } as const;
 
 /** A znode that another undo has recreated with this value and ACL. */
-function restoredWith(data: Buffer, acl = OPEN_ACL): Current {
+function restoredWith(data: Buffer, acl = OPEN_ACL, undoes = 'other'): NonNullable<Current> {
   const zxids = { original: 1n, firstZxid: 5n, lastZxid: 5n };
-  const recreation = { ...zxids, path: '/a', undoes: 'other', dataHash: hashNodeData(tools, data), acl };
+  const recreation = { ...zxids, path: '/a', undoes, dataHash: hashNodeData(tools, data), acl };
   return { identity: 'restored', data, acl, recreations: [recreation] };
 }
+
+const RESTORED_TWICE: Current = {
+  ...restoredWith(OWN),
+  recreations: [OLD, OWN].flatMap((data) => restoredWith(data).recreations ?? []),
+};
 
 function createImage(given: Fields): JournalEntry {
   const { czxid = 1n, mzxid = 2n, version = 0, aversion = 0, numChildren = 0, ...fields } = given;
@@ -62,7 +71,7 @@ function createImage(given: Fields): JournalEntry {
 /** Returns the decisions for both ways of handling conflicts. */
 function decide(entry: Fields, current: Current, contentPending = false): string[] {
   return (['leave', 'overwrite'] as const).map((conflicts) => {
-    const rules: UndoDecisionInput = { tools, identities: [], conflicts, contentPending };
+    const rules: UndoDecisionInput = { tools, identities: [], conflicts, contentPending, operationId: 'own' };
     const znode = current && {
       image: createImage(current),
       identity: current.identity ?? 'same',
@@ -81,6 +90,10 @@ test.each<Case>([
   ['may have been created by another client', UNREADABLE, {}, 'unconfirmed', 'unconfirmed'],
   ['has no recorded czxid', { czxid: 0n }, {}, 'unconfirmed', 'write'],
   ['was recreated with the same data', {}, { identity: 'other' }, 'changed', 'write'],
+  ['is known from an archive', FROM_ARCHIVE, {}, 'write', 'write'],
+  ['is known from an archive and has other data', FROM_ARCHIVE, { data: FOREIGN }, 'changed', 'write'],
+  ['is an unchanged ancestor', { isAncestor: true, acl: null }, {}, 'write', 'write'],
+  ['is an ancestor whose ACL was set', { isAncestor: true, acl: null }, { aversion: 1 }, 'changed', 'changed'],
   ['has children', {}, { numChildren: 1 }, 'hasChildren', 'hasChildren'],
   ['has other data', {}, { version: 1, data: FOREIGN }, 'changed', 'write'],
   ['has its first data and ACL again', {}, { version: 2, aversion: 2 }, 'write', 'write'],
@@ -114,6 +127,23 @@ test.each<Case>([
     'replace',
   ],
   ['was restored with another ACL', {}, restoredWith(OLD, READ_ACL), 'exists acl', 'replace'],
+  ['was restored with another ACL by the same undo', {}, restoredWith(OLD, READ_ACL, 'own'), 'exists acl', 'replace'],
+  [
+    'had a masked ACL that the same undo substituted',
+    { aclMasked: true },
+    restoredWith(OLD, READ_ACL, 'own'),
+    'same',
+    'same',
+  ],
+  [
+    'had a masked ACL that another undo substituted',
+    { aclMasked: true },
+    restoredWith(OLD, READ_ACL),
+    'aclMasked',
+    'aclMasked',
+  ],
+  ['was restored twice, once with its value', {}, RESTORED_TWICE, 'same', 'same'],
+  ['was never deleted and has changed', {}, { identity: 'same', data: FOREIGN }, 'same', 'same'],
   ['was recreated identically', {}, {}, 'same', 'same'],
   ['was recreated as ephemeral', {}, { kind: 'ephemeral' }, 'exists', 'kindDiffers'],
   ['was recreated with other data', {}, { data: FOREIGN }, 'exists data', 'replace'],
@@ -196,6 +226,38 @@ test.each<[string, Fields, Partial<UndoDecisionInput>, string]>([
   const image = createImage({ data: FOREIGN, acl: parseAcls(OWN_ACCESS), aversion: 1, ...fields });
   const decision = decideUndo(rules, createImage({ action: 'setAcl' }), { image, identity: 'same' });
   expect(typeof decision === 'string' ? decision : decision.reason).toBe(expected);
+});
+
+test.each([
+  [true, 'exposesValue'],
+  [false, 'write'],
+])('undoing the ACL change of an import, with a later value: %s, results in %s', (hasLaterValue, expected) => {
+  const rules = { ...RULES, contentPending: false };
+  const image = createImage({ data: FOREIGN, acl: parseAcls(OWN_ACCESS), aversion: 1 });
+  const decision = decideUndo(rules, createImage({ action: 'setAcl' }), { image, identity: 'same', hasLaterValue });
+  expect(typeof decision === 'string' ? decision : decision.reason).toBe(expected);
+});
+
+test.each<[JournalEntry['action'], UndoOutcome['action'], string | null, boolean]>([
+  ['delete', 'fail', 'NoAuth', true],
+  ['delete', 'leave', 'aclMasked', true],
+  ['setData', 'leave', 'exposesValue', true],
+  ['setData', 'leave', 'changed', false],
+  ['delete', 'create', null, false],
+  ['create', 'fail', 'NoAuth', false],
+])('an undo of %s that ends with %s (%s) keeps the created znodes: %s', (recorded, action, reason, expected) => {
+  expect(keepsCreatedZnodes(createImage({ action: recorded }), { action, reason, message: null })).toBe(expected);
+});
+
+test.each<[string, UndoOutcome['action'], boolean, Fields]>([
+  ['an ancestor', 'create', true, { isAncestor: true }],
+  ['an ancestor', 'remove', true, { isAncestor: true }],
+  ['an ancestor', 'leave', false, { isAncestor: true }],
+  ['a match', 'same', false, { isMatch: true }],
+  ['a match', 'leave', true, { isMatch: true }],
+  ['any other znode', 'same', true, {}],
+])('%s with the outcome %s is counted: %s', (_title, action, isCounted, fields) => {
+  expect(isUncounted(createImage(fields), { action, reason: null, message: null })).toBe(!isCounted);
 });
 
 test.each([
