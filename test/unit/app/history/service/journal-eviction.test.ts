@@ -1,4 +1,4 @@
-/** Tests that the undo journal releases pinned operations, and tells the user when it evicts a recent one. */
+/** Tests which operations the undo journal evicts or forgets, and that it tells the user when it evicts a recent one. */
 
 import { expect, test, vi } from 'vitest';
 import { UndoJournal } from '#app/history/service/journal.ts';
@@ -43,6 +43,13 @@ test('an operation is protected from eviction only while it is pinned', async ()
   expect(await listPaths()).toEqual(['/large', '/pinned']);
   await record('/last', MAX_BYTES);
   expect(await listPaths()).toEqual(['/last']);
+});
+
+test('forgetting an operation keeps the other ones', async () => {
+  const { journal, record, listPaths } = setUp();
+  await record('/kept', 1);
+  await journal.forget([await record('/forgotten', 1)]);
+  expect(await listPaths()).toEqual(['/kept']);
 });
 
 test.each([

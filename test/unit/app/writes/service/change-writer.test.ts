@@ -9,7 +9,8 @@ import { ChangeWriter, type ApplyOptions } from '#app/writes/service/change-writ
 import { toCreateOperation, type ChangeOperation } from '#app/writes/service/change.ts';
 import { Perms, type Acl } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
-import { ConnectionLostError } from '#core/model/errors.ts';
+import { ErrorCode } from '#core/model/error-code.ts';
+import { ConnectionLostError, KeeperError } from '#core/model/errors.ts';
 import { hashNodeData } from '#core/transfer/hashes.ts';
 import { MAX_FAKE_BULK_REQUESTS } from '#test/support/fake-scheduler.ts';
 import { createServiceHarness, toUtf8Bytes } from '../../shared/service/service-harness.ts';
@@ -213,6 +214,16 @@ describe('a change of more ACLs than are sent concurrently', () => {
     const result = await applyInParts(['/locked', ...paths].map(setAcl));
     expect(result).toMatchObject({ written: paths.length, failures: [{ paths: ['/locked'] }] });
     expect((await listEntries()).map(({ path }) => path)).toEqual(paths);
+  });
+
+  test('continues after another client has changed one of the ACLs', async () => {
+    const { applyInParts, ensemble } = await setUp();
+    for (const path of paths) ensemble.put(path);
+    ensemble.before = (operation, path) => {
+      if (operation === 'setACL' && path === '/a') throw new KeeperError(ErrorCode.BadVersion, path);
+    };
+    const result = await applyInParts(['/a', ...paths].map(setAcl));
+    expect(result).toMatchObject({ written: paths.length, failures: [{ paths: ['/a'] }] });
   });
 
   test('stops after the connection is lost', async () => {
