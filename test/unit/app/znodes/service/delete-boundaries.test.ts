@@ -24,6 +24,23 @@ test.each([
   expect(plan(['/a', '/a/c'], { [field]: value }).nodes).toMatchObject([{ path: '/a/c' }]);
 });
 
+test.each([
+  ['is readable', { mustRecord: true }, ['/a', '/a/b', '/a/c']],
+  ['is not known to be readable', {}, ['/a/c']],
+  ['has a masked ACL', { mustRecord: true, aclMasked: true }, ['/a/c']],
+])('a deletion with an undo plans only what it can save, parents first, if a child %s', (_title, fields, expected) => {
+  const planned = ['/a/b', '/a/c', '/a'].map((path) => ({
+    path,
+    ...VERSIONS,
+    ephemeral: false,
+    dataLength: 0,
+    ...(path === '/a/b' ? fields : { mustRecord: true }),
+  }));
+  const scan = { planned, found: 3, unreadable: [], closed: [], truncated: false };
+  const { nodes } = planDeletion(scan, { paths: new Set(['/a']), expected: [] }, true, false);
+  expect(nodes.map(({ path }) => path)).toEqual(expected);
+});
+
 test('a token gives only its own preview, on its own connection, for less than ten minutes', async () => {
   const clock = createFakeClock();
   const cache = new DeletePreviewCache(clock);
