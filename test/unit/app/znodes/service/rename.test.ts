@@ -67,6 +67,9 @@ test('a rename deletes ephemeral descendants, and an ephemeral znode itself cann
   });
   expect(await h.call('node.renamePreview', { connectionId, path: '/t/a/e' })).toMatchObject({ itself: true });
   expect((await h.fail('node.rename', { connectionId, path: '/t/a/e', to: '/t/a/f' })).code).toBe('NotCopied');
+  // Accepting the loss of ephemeral descendants does not cover the znode itself.
+  const itself = { connectionId, path: '/t/a/e', to: '/t/a/f', ephemerals: 1 };
+  expect((await h.fail('node.rename', itself)).code).toBe('NotCopied');
   // The user has seen a preview without the ephemeral znode.
   await expect(rename('/t/new')).rejects.toThrow('new ephemeral znodes');
   expect(listPaths(h)).toContain('/t/a/e');
