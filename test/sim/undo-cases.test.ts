@@ -89,6 +89,32 @@ test('a second undo does not repeat the entries that the first one restored', as
   expect(paths()).toEqual(['/t', '/t/b']);
 });
 
+/** Creates `/t/a`, deletes it, undoes both, and redoes the creation. */
+async function redoCreation() {
+  const setup = await setUp({ '/t': OPEN_ACL_TEXT });
+  const record = (change: Promise<unknown>): Promise<string> => change.then(setup.newest);
+  const creation = await record(setup.world.runConsole('create /t/a value'));
+  const deletion = await record(setup.world.runConsole('delete /t/a'));
+  const undoOfDeletion = await record(setup.undo(deletion));
+  const undoOfCreation = await record(setup.undo(creation));
+  return { ...setup, deletion, undoOfDeletion, redo: await record(setup.undo(undoOfCreation)) };
+}
+
+test('the undo of a redo removes its znode after a later deletion was redone, and undone by its first entry', async () => {
+  const { undo, paths, deletion, undoOfDeletion, redo } = await redoCreation();
+  expect([await undo(undoOfDeletion), await undo(deletion), paths()]).toEqual([[], [], ['/t', '/t/a']]);
+  expect([await undo(redo), paths()]).toEqual([[], ['/t']]);
+});
+
+test("the undo of a redo leaves another client's equal znode, although an undo has recreated that too", async () => {
+  const { world, create, newest, undo, paths, redo } = await redoCreation();
+  await world.run(world.other.delete('/t/a', -1));
+  await create('/t/a', OPEN_ACL_TEXT, CreateMode.PERSISTENT, 'value');
+  await world.runConsole('delete /t/a');
+  expect(await undo(await newest())).toEqual([]);
+  expect([await undo(redo), paths()]).toEqual([['changed'], ['/t', '/t/a']]);
+});
+
 test('overwriting an open znode restricts its ACL before it restores the secret', async () => {
   const { world: simulation, create, newest, undo } = await setUp({ '/t': `${ALICE_DIGEST_ID}:cdrwa` });
   await simulation.runConsole('delete /t');

@@ -15,17 +15,14 @@ export class RecreatedZnodes {
   readonly #byPath = new Map<string, Recreation[]>();
   #loading: Promise<void> | undefined;
 
-  /** @param read Yields what later undos have recreated. It is called only when a czxid is not the expected one. */
+  /** @param read Yields what undos have recreated. It is called only when a czxid is not the expected one. */
   constructor(read: () => AsyncIterable<Recreation>) {
     this.#read = read;
   }
 
-  load(): Promise<void> {
-    return (this.#loading ??= this.#readAll());
-  }
-
-  /** Returns the recreations that lead to this znode, through any number of undos. Call `load` first. */
-  list(path: string, czxid: bigint): Recreation[] {
+  /** Returns the recreations that lead to this znode, through any number of undos. */
+  async list(path: string, czxid: bigint): Promise<Recreation[]> {
+    await (this.#loading ??= this.#readAll());
     const czxids = new Set([czxid]);
     const found: Recreation[] = [];
     // The loop also visits what it adds.

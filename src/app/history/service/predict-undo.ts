@@ -10,7 +10,7 @@ import type { JournalEntry } from './journal-entry.ts';
 import { holdsLaterValue } from './later-values.ts';
 import type { MissingParentFinder } from './missing-parents.ts';
 import { readBeforeImageInBulk, type BatchedValueReader } from './read-before-image.ts';
-import { identifyCurrentZnode, type OriginalsFinder } from './restored-znodes.ts';
+import { identifyCurrentZnode, type RecreationFinder } from './restored-znodes.ts';
 import { noteSubstituteAcl, withSubstituteAcl } from './substitute-acls.ts';
 import type { TemporaryUndoAcls } from './undo-acls.ts';
 import type { PlannedUndoEntry } from './undo-plan.ts';
@@ -30,7 +30,7 @@ import {
 export interface UndoPredictionInput extends UndoDecisionInput {
   /** Set if a znode whose ACL was hidden may be recreated for this session. */
   readonly substituteLogin: SessionIdentities | null;
-  readonly findOriginals: OriginalsFinder;
+  readonly findRecreations: RecreationFinder;
   /** Whether the undo recreates a child of this znode. */
   readonly isParent: (path: string) => boolean;
   readonly parents: MissingParentFinder;
@@ -214,7 +214,7 @@ export class UndoPredictor {
 export async function readCurrentZnode(
   client: ZooKeeper,
   entry: JournalEntry,
-  { findOriginals, isAclGuarded, temporaryAcls }: UndoPredictionInput,
+  { findRecreations, isAclGuarded, temporaryAcls }: UndoPredictionInput,
   signal: CancelSignal,
   readInBatch?: BatchedValueReader,
 ): Promise<CurrentZnodeAtUndoPath | null> {
@@ -225,7 +225,7 @@ export async function readCurrentZnode(
   const image = await readBeforeImageInBulk(client, path, inverse, signal, readInBatch);
   if (image === null) return null;
 
-  const current = await identifyCurrentZnode(temporaryAcls.predictFinal(entry, image), entry, findOriginals);
+  const current = await identifyCurrentZnode(temporaryAcls.predictFinal(entry, image), entry, findRecreations);
   if (action !== 'setAcl' || !isAclGuarded(path)) return current;
   return { ...current, hasLaterValue: await holdsLaterValue(client, entry, image, signal) };
 }

@@ -14,16 +14,16 @@ import type { UndoJournal } from './journal.ts';
 import { isPlaceholderBeforeImage } from './read-before-image.ts';
 import type { CurrentZnodeAtUndoPath } from './undo-rules.ts';
 
-/** Returns the recreations by which undos have replaced deleted znodes with the one that has this czxid. */
-export type OriginalsFinder = (path: string, czxid: bigint) => Promise<readonly Recreation[]>;
+export type RecordedZnode = Pick<JournalEntry, 'stat' | 'createdIn'>;
 
-type RecordedZnode = Pick<JournalEntry, 'stat' | 'createdIn'>;
+/** Returns the recreations by which undos have replaced the recorded znode with the one that has this czxid. */
+export type RecreationFinder = (path: string, czxid: bigint, recorded: RecordedZnode) => Promise<readonly Recreation[]>;
 
 /** Determines whether an existing znode is the recorded one, or a replacement. */
 export async function identifyCurrentZnode(
   image: ZnodeBeforeImage,
   recorded: RecordedZnode,
-  findOriginals: OriginalsFinder,
+  findRecreations: RecreationFinder,
 ): Promise<CurrentZnodeAtUndoPath> {
   const { czxid } = image.stat;
   // In a placeholder image, the czxid 0 means "unknown". Otherwise 0 is a real czxid: the znodes that a new server
@@ -31,7 +31,7 @@ export async function identifyCurrentZnode(
   const isKnown = czxid !== 0n || !isPlaceholderBeforeImage(image);
   if (isKnown && hasCzxid(recorded, czxid) && hasCtime(recorded, image.stat)) return { image, identity: 'same' };
 
-  const recreations = (await findOriginals(image.path, czxid)).filter(({ original }) => hasCzxid(recorded, original));
+  const recreations = await findRecreations(image.path, czxid, recorded);
   return recreations.length === 0 ? { image, identity: 'other' } : { image, identity: 'restored', recreations };
 }
 
@@ -47,10 +47,21 @@ function hasCtime({ stat, createdIn }: RecordedZnode, { ctime }: Stat): boolean 
 }
 
 /** The result reads the history on its first call. */
-export function createOriginalsFinder(journal: UndoJournal, { atMs }: HistoryOperation, root: string): OriginalsFinder {
-  const recreated = new RecreatedZnodes(() => listRecreations(journal, { root, sinceMs: atMs }));
-  return async (path, czxid) => {
-    await recreated.load();
-    return recreated.list(path, czxid);
+export function createRecreationFinder(
+  journal: UndoJournal,
+  { atMs }: HistoryOperation,
+  root: string,
+): RecreationFinder {
+  const sinceOperation = new RecreatedZnodes(() => listRecreations(journal, { root, sinceMs: atMs }));
+  const ever = new RecreatedZnodes(() => listRecreations(journal, { root, sinceMs: 0 }));
+
+  return async (path, czxid, recorded) => {
+    const recreations = await sinceOperation.list(path, czxid);
+    const ofRecorded = recreations.filter(({ original }) => hasCzxid(recorded, original));
+    if (ofRecorded.length > 0 || recreations.length === 0) return ofRecorded;
+
+    // A deletion that was redone can be undone again by its first entry, which has a predecessor of the recorded znode.
+    const earlier = await ever.list(path, recorded.createdIn?.firstZxid ?? recorded.stat.czxid);
+    return recreations.filter(({ original }) => earlier.some((each) => each.original === original));
   };
 }

@@ -14,6 +14,7 @@ import {
 import { appearsInUse, isEmptyContainer, LowerCounterFinder } from '#core/transfer/counters/transaction-counters.ts';
 import type { TransferJobRun } from '#core/transfer/run.ts';
 import type { JournalEntry } from './journal-entry.ts';
+import type { RecordedZnode } from './restored-znodes.ts';
 import type { UndoContext } from './undo-node.ts';
 
 /**
@@ -27,8 +28,8 @@ export type RestoredZnodeOrigin = 'created' | 'earlier' | 'existing';
 export class UndoCounterRestorer {
   readonly #finder = new LowerCounterFinder();
   readonly #versions = new ListedVersionFinder();
-  /** The original czxid of each znode from an earlier run that may have a counter to restore. */
-  readonly #earlier = new Map<string, bigint>();
+  /** The original of each znode from an earlier run that may have a counter to restore. */
+  readonly #earlier = new Map<string, RecordedZnode>();
   /** The index of each entry that may have a counter or a listed version, by its path. */
   readonly #indexes = new Map<string, number>();
   readonly #existing = new Set<string>();
@@ -41,7 +42,7 @@ export class UndoCounterRestorer {
     if (hasCounter) this.#indexes.set(entry.path, index);
     this.#finder.add(entry);
     this.#versions.add({ path: entry.path, version: entry.stat.version });
-    if (origin === 'earlier' && hasCounter) this.#earlier.set(entry.path, entry.stat.czxid);
+    if (origin === 'earlier' && hasCounter) this.#earlier.set(entry.path, { stat: entry.stat });
     if (origin === 'existing') this.#existing.add(entry.path);
   }
 
@@ -84,9 +85,9 @@ export class UndoCounterRestorer {
     if (original === undefined) return true;
 
     const stat = await context.endpoint.read((client) => getStatIfReadable(client, path));
-    if (stat == null || stat.czxid === original) return false;
+    if (stat == null || stat.czxid === original.stat.czxid) return false;
 
-    const isRecorded = (await context.findOriginals(path, stat.czxid)).some((each) => each.original === original);
+    const isRecorded = (await context.findRecreations(path, stat.czxid, original)).length > 0;
     return isRecorded || context.followsKilledUndo();
   }
 }

@@ -8,7 +8,7 @@ import { findGuardedAcls } from './later-values.ts';
 import { MissingParentFinder } from './missing-parents.ts';
 import { MoveCopies, type MoveLookup } from './move-route.ts';
 import type { UndoPredictionInput } from './predict-undo.ts';
-import { createOriginalsFinder } from './restored-znodes.ts';
+import { createRecreationFinder } from './restored-znodes.ts';
 import { TemporaryUndoAcls } from './undo-acls.ts';
 import { planUndo, type UndoPlan } from './undo-plan.ts';
 import type { UndoDecisionInput } from './undo-rules.ts';
@@ -67,7 +67,7 @@ export async function createPredictionInput(
     substituteLogin: acceptsAcl === true ? await session.readIdentities() : null,
     hasOnlyCopies,
     isParent: (path) => plan.summary.isParent(path),
-    findOriginals: createOriginalsFinder(journal, operation, findCommonRootOfOperation(operation)),
+    findRecreations: createRecreationFinder(journal, operation, findCommonRootOfOperation(operation)),
     parents: new MissingParentFinder(journal, operationId, identities),
     temporaryAcls: await TemporaryUndoAcls.prepare(plan, {
       readIdentities: () => session.readIdentities(),
