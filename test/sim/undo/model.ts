@@ -29,6 +29,8 @@ export interface ObservedUndo {
   readonly changes: readonly ZnodeChange[];
   /** The paths that the undo reported as not restored, with the reason. */
   readonly reported: ReadonlyMap<string, string>;
+  /** The paths that the undo reported as recreated with a substitute ACL, after it had asked. */
+  readonly substituted: ReadonlySet<string>;
   /** The number of writes that the undo reported. */
   readonly writes: number;
   readonly tree: ZnodeStatesByPath;
@@ -82,6 +84,11 @@ export class UndoInvariantChecker {
   checkUndo(operation: ObservedOperation, undo: ObservedUndo, history: readonly ZnodeChange[]): void {
     const effects = summarize(operation.changes);
     const own = undo.changes.filter(({ author }) => author === 'app').flatMap(splitReplacement);
+    for (const { path, after } of own) {
+      const effect = effects.get(path);
+      if (undo.substituted.has(path) && effect?.deleted && after)
+        effect.deleted = { ...effect.deleted, acl: after.acl };
+    }
     const isEmptyParent = ({ path, before, after }: ZnodeChange): boolean =>
       before === undefined &&
       after?.data === null &&

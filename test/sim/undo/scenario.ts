@@ -50,6 +50,7 @@ interface PerformedOperation extends ObservedOperation {
 
 interface UndoReport {
   readonly reported: Map<string, string>;
+  readonly substituted: Set<string>;
   writes: number;
 }
 
@@ -182,7 +183,7 @@ class Scenario {
   async #undo(operation: PerformedOperation, leftovers: Set<ZnodeChange>): Promise<void> {
     const simulation = this.#simulation;
     const start = simulation.changes.length;
-    const report: UndoReport = { reported: new Map(), writes: 0 };
+    const report: UndoReport = { reported: new Map(), substituted: new Set(), writes: 0 };
     this.#operationName = 'undo';
     const inConsole = this.#choices.chance(40);
     this.#log(`undo${inConsole ? ' in the console' : ''}: ${operation.title}`);
@@ -209,7 +210,8 @@ class Scenario {
       history,
     );
     for (const change of operation.changes) {
-      if (report.reported.has(change.path) || /\d{10}$/.test(change.path)) leftovers.add(change);
+      const { path } = change;
+      if (report.reported.has(path) || report.substituted.has(path) || /\d{10}$/.test(path)) leftovers.add(change);
     }
   }
 
@@ -237,6 +239,8 @@ class Scenario {
     for (const [, count] of output.matchAll(/^(?:Restored|Deleted) (\d+)/gm)) {
       report.writes += Number(count);
     }
+    if (!/replaces the hidden ACL[^]*\[y\/N\] y/.test(output)) return;
+    for (const [, path = ''] of output.matchAll(/^Warning: (\S+) has a substitute ACL/gm)) report.substituted.add(path);
   }
 
   /**
