@@ -101,7 +101,7 @@ const CONSOLE_ACTIONS: ModelActions<TargetDriver> = {
     weight: 3,
     canRun(driver) {
       const deletion = findUndoable(driver);
-      return isConsoleIdle(driver) && deletion !== undefined && !deletion.hasMoved;
+      return isConsoleIdle(driver) && deletion !== undefined && !(deletion.hasMoved && isAtSameAddress(deletion));
     },
     async run(driver) {
       const deletion = findUndoable(driver)!;
