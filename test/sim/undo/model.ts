@@ -84,11 +84,8 @@ export class UndoInvariantChecker {
   checkUndo(operation: ObservedOperation, undo: ObservedUndo, history: readonly ZnodeChange[]): void {
     const effects = summarize(operation.changes);
     const own = undo.changes.filter(({ author }) => author === 'app').flatMap(splitReplacement);
-    for (const { path, after } of own) {
-      const effect = effects.get(path);
-      if (undo.substituted.has(path) && effect?.deleted && after)
-        effect.deleted = { ...effect.deleted, acl: after.acl };
-    }
+    for (const [path, effect] of effects)
+      if (undo.substituted.has(path) && effect.deleted) effect.deleted = withSubstituteAcl(effect.deleted);
     const isEmptyParent = ({ path, before, after }: ZnodeChange): boolean =>
       before === undefined &&
       after?.data === null &&
@@ -173,6 +170,12 @@ export class UndoInvariantChecker {
   #identify(path: string, znode: ZnodeState | undefined): bigint | undefined {
     return znode && (this.#origins.get(`${znode.czxid} ${path}`) ?? znode.czxid);
   }
+}
+
+/** The app's own login replaces the logins whose hashes it could not read. */
+function withSubstituteAcl(znode: ZnodeState): ZnodeState {
+  const visible = znode.acl.split(',').filter((entry) => !entry.startsWith('digest:'));
+  return { ...znode, acl: [...visible, `${ALICE_DIGEST_ID}:cdrwa`].join(',') };
 }
 
 /** A transaction that deletes and creates a path is observed as one change. */
