@@ -92,12 +92,12 @@ test('a second undo does not repeat the entries that the first one restored', as
 /** Creates `/t/a`, deletes it, undoes both, and redoes the creation. */
 async function redoCreation() {
   const setup = await setUp({ '/t': OPEN_ACL_TEXT });
-  const record = (change: Promise<unknown>): Promise<string> => change.then(setup.newest);
-  const creation = await record(setup.world.runConsole('create /t/a value'));
-  const deletion = await record(setup.world.runConsole('delete /t/a'));
-  const undoOfDeletion = await record(setup.undo(deletion));
-  const undoOfCreation = await record(setup.undo(creation));
-  return { ...setup, deletion, undoOfDeletion, redo: await record(setup.undo(undoOfCreation)) };
+  const { world, newest, undo } = setup;
+  const creation = await world.runConsole('create /t/a value').then(newest);
+  const deletion = await world.runConsole('delete /t/a').then(newest);
+  const undoOfDeletion = await undo(deletion).then(newest);
+  const undoOfCreation = await undo(creation).then(newest);
+  return { ...setup, deletion, undoOfDeletion, redo: await undo(undoOfCreation).then(newest) };
 }
 
 test('the undo of a redo removes its znode after a later deletion was redone, and undone by its first entry', async () => {
@@ -113,6 +113,36 @@ test("the undo of a redo leaves another client's equal znode, although an undo h
   await world.runConsole('delete /t/a');
   expect(await undo(await newest())).toEqual([]);
   expect([await undo(redo), paths()]).toEqual([['changed'], ['/t', '/t/a']]);
+});
+
+test('the undo of an ACL change does not expose an older value that the first entry of a deletion has restored', async () => {
+  const secret = `${ALICE_DIGEST_ID}:cdrwa`;
+  const { world, newest, undo } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/a': secret });
+  const deletion = await world.runConsole('delete /t/a').then(newest);
+  const undoOfDeletion = await undo(deletion).then(newest);
+  await world.runConsole(`set /t/a public\nsetAcl /t/a ${OPEN_ACL_TEXT}`);
+  const restriction = await world.runConsole(`setAcl /t/a ${secret}`).then(newest);
+  await world.runConsole('delete /t/a');
+  await undo(undoOfDeletion);
+
+  expect([await undo(deletion), await undo(restriction)]).toEqual([[], ['changed']]);
+  expect(world.tree.get('/t/a')).toMatchObject({ data: 'old /t/a', acl: secret });
+});
+
+test('a redo leaves a missing parent that another undo has created', async () => {
+  const { world, create, newest, undo, paths } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/p': OPEN_ACL_TEXT });
+  const undoWithoutParent = async (): Promise<string> => {
+    await create('/t/p/a');
+    const deletion = await world.runConsole('delete /t/p/a').then(newest);
+    await world.run(world.other.delete('/t/p', -1));
+    await undo(deletion);
+    await world.run(world.other.delete('/t/p/a', -1));
+    return newest();
+  };
+  const first = await undoWithoutParent();
+  await undoWithoutParent();
+  await undo(first);
+  expect(paths()).toEqual(['/t', '/t/p']);
 });
 
 test('overwriting an open znode restricts its ACL before it restores the secret', async () => {

@@ -14,7 +14,7 @@ import type { UndoJournal } from './journal.ts';
 import { isPlaceholderBeforeImage } from './read-before-image.ts';
 import type { CurrentZnodeAtUndoPath } from './undo-rules.ts';
 
-export type RecordedZnode = Pick<JournalEntry, 'stat' | 'createdIn'>;
+export type RecordedZnode = Pick<JournalEntry, 'action' | 'stat' | 'createdIn'>;
 
 /** Returns the recreations by which undos have replaced the recorded znode with the one that has this czxid. */
 export type RecreationFinder = (path: string, czxid: bigint, recorded: RecordedZnode) => Promise<readonly Recreation[]>;
@@ -46,6 +46,9 @@ function hasCtime({ stat, createdIn }: RecordedZnode, { ctime }: Stat): boolean 
   return stat.ctime === 0n || ctime === stat.ctime;
 }
 
+/** A created parent has no original, and a range of czxids may also contain those of unrelated znodes. */
+const isExact = ({ original, firstZxid, lastZxid }: Recreation): boolean => original !== 0n && firstZxid === lastZxid;
+
 /** The result reads the history on its first call. */
 export function createRecreationFinder(
   journal: UndoJournal,
@@ -61,7 +64,9 @@ export function createRecreationFinder(
     if (ofRecorded.length > 0 || recreations.length === 0) return ofRecorded;
 
     // A deletion that was redone can be undone again by its first entry, which has a predecessor of the recorded znode.
-    const earlier = await ever.list(path, recorded.createdIn?.firstZxid ?? recorded.stat.czxid);
-    return recreations.filter(({ original }) => earlier.some((each) => each.original === original));
+    // Its value may be older. The undo of an ACL change compares no values, and could expose it.
+    if (recorded.action === 'setAcl') return [];
+    const earlier = (await ever.list(path, recorded.stat.czxid)).filter(isExact);
+    return recreations.filter((each) => isExact(each) && earlier.some(({ original }) => original === each.original));
   };
 }

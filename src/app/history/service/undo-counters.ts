@@ -42,7 +42,7 @@ export class UndoCounterRestorer {
     if (hasCounter) this.#indexes.set(entry.path, index);
     this.#finder.add(entry);
     this.#versions.add({ path: entry.path, version: entry.stat.version });
-    if (origin === 'earlier' && hasCounter) this.#earlier.set(entry.path, { stat: entry.stat });
+    if (origin === 'earlier' && hasCounter) this.#earlier.set(entry.path, { action: entry.action, stat: entry.stat });
     if (origin === 'existing') this.#existing.add(entry.path);
   }
 

@@ -1,8 +1,9 @@
 /** Tests each boundary between reverting the user's own change and destroying that of another client. */
 
 import { expect, test } from 'vitest';
+import { createRecreationFinder } from '#app/history/service/restored-znodes.ts';
 import type { JournalEntry } from '#app/history/service/journal-entry.ts';
-import { createPlaceholderBeforeImage } from '#app/history/service/read-before-image.ts';
+import { createPlaceholderBeforeImage, UNKNOWN_STAT } from '#app/history/service/read-before-image.ts';
 import {
   createUndoFailedOutcome,
   decideUndo,
@@ -288,4 +289,14 @@ test.each<[string, Fields]>([
   expect(decideUndo(rules, { ...entry, stat: { ...entry.stat, dataLength: OLD.length } }, null)).toMatchObject({
     reason: 'vanished',
   });
+});
+
+test.each([
+  [5n, 1],
+  [700n, 0],
+])('an undo that was killed has recreated only its own original: %s', async (czxid, count) => {
+  const killed = { path: '/a', original: 5n, firstZxid: 6n, lastZxid: null };
+  const journal = { operations: () => [], openArchives: () => ({ listRecreations: () => [killed] }) };
+  const findRecreations = createRecreationFinder(journal as never, { atMs: 0 } as never, '/a');
+  expect(await findRecreations('/a', 800n, { action: 'create', stat: { ...UNKNOWN_STAT, czxid } })).toHaveLength(count);
 });
