@@ -217,6 +217,22 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     expect(await other.exists('/locked/from')).toBeNull();
   });
 
+  test('a deletion skips a znode with a hidden ACL, and says which permission it needs', async () => {
+    const { other } = suite;
+    await other.create('/mixed', '');
+    await other.create('/mixed/open', '');
+    await other.create('/mixed/hidden', 'gold', { acl: [BOB_ACL_ENTRY, { ...OPEN_ACL_ENTRY, perms: 1 }] });
+    const { page, app } = await suite.openShared();
+    await clickTreeRowMenuItem(page, '/mixed', 'Delete…');
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('button', { name: /^Delete \d/ }).click();
+    const row = dialog.getByRole('status').getByRole('listitem').filter({ hasText: '/mixed/hidden' });
+    expect(await row.textContent()).toContain('Add credentials with READ and ADMIN permission');
+    await captureScreenshotVariants(app, page, 'delete-hidden-acl');
+    expect(await other.exists('/mixed/hidden')).not.toBeNull();
+    expect(await other.exists('/mixed/open')).toBeNull();
+  });
+
   test('a production connection is marked, and requires the typed name before a delete', async () => {
     const { other } = suite;
     await other.create('/prod', '');

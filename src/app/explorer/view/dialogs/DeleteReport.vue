@@ -5,11 +5,12 @@ import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { ZnodeDeletionReport } from '#app/jobs/view/stores/node-jobs.ts';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
+import { describeFailure } from '#app/shared/view/components/base/failure-text.ts';
 import NodeName from '#app/shared/view/components/base/NodeName.vue';
 import JobWarnings from '#app/jobs/view/JobWarnings.vue';
 
 const { report } = defineProps<{ report: ZnodeDeletionReport }>();
-const { t, tryTranslate, translateBackend, count } = useText();
+const { t, count } = useText();
 const { number } = useFormat();
 const skippedCount = computed(() => report.leftCount ?? report.left.length);
 const denials = computed(() => report.left.flatMap(({ failure }) => failure.denial?.text ?? []));
@@ -33,10 +34,7 @@ const denials = computed(() => report.left.flatMap(({ failure }) => failure.deni
       <ul tabindex="0">
         <li v-for="row in report.left" :key="row.path">
           <NodeName :path="row.path" full />
-          <span class="text-note">{{
-            tryTranslate(`error.${row.failure.code}`) ??
-            translateBackend(row.failure.messageKeyed ?? row.failure.message)
-          }}</span>
+          <span class="text-note">{{ describeFailure(row.failure).join(t('common.colon')) }}</span>
         </li>
       </ul>
       <p v-if="skippedCount > report.left.length">
