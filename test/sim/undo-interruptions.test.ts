@@ -2,7 +2,9 @@
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { HistoryChange } from '#app/history/core/changes.ts';
+import { silentLogger } from '#core/base/logger.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
+import { openCommandLineJournal } from '#features/console/cli/journal.ts';
 import { createHome } from '../support/archived-undo.ts';
 import type { Action, Route } from './undo/mixed/actions.ts';
 import { listChangesByCommand } from './undo/mixed/command.ts';
@@ -101,6 +103,26 @@ describe.each(['window', 'command'] as const)('a job in the %s that overwrites a
   });
 });
 
+test('a change that is being undone is refused by the preview and by a second undo', async () => {
+  const { site, run, undo, readTree } = await startSite(TWO_TREES);
+  const id = await run({ ...COPY, route: 'command' });
+  const [{ operationId }] = (await site.window.listChanges()).get(id)!;
+  const connectionId = site.window.getConnectionId(site.getAddress('/t/b'));
+
+  let attempts: PromiseSettledResult<unknown>[] = [];
+  const meanwhile = async (): Promise<void> => {
+    attempts = await Promise.allSettled([
+      site.window.call('history.previewUndo', { connectionId, operationId, indexes: null, conflicts: 'leave' }),
+      openCommandLineJournal(site.home, { logger: silentLogger }).withPinned(operationId, () => Promise.resolve()),
+    ]);
+  };
+  await undo(id, 'command', { at: 1, meanwhile });
+
+  const refusal = { reason: { message: expect.stringContaining('is being undone') } };
+  expect(attempts).toMatchObject([refusal, refusal]);
+  expect(readTree()).toBe('/t/a=a /t/a/z=az /t/b=b /t/b/z=bz');
+});
+
 describe("a command's move that stopped before it deleted anything", () => {
   const MOVE = { route: 'command', verb: 'move', from: '/t/a', path: '/t/c', policy: 'stop' } as const;
 
@@ -115,6 +137,20 @@ describe("a command's move that stopped before it deleted anything", () => {
     await other.create('/t/a', encodeUtf8('a'));
     expect(await site.run(MOVE, true)).toMatchObject({ succeeded: true });
     expect(readTree()).toBe('/t/c=a');
+  });
+
+  test.each([
+    ['was cancelled halfway', false, [], { at: 1, end: 'cancel' }],
+    ['has deleted only some copies', false, ['/t/c/y'], undefined],
+    ['has written nothing', true, ['/t/c', '/t/c/y', '/t/c/y/z'], undefined],
+  ] as const)('after an undo that %s, is resumable: %s', async (_title, isResumable, edited, disturbance) => {
+    const { site, run, undo } = await startSite({ '/t/a': 'a', '/t/a/y': 'ay', '/t/a/y/z': 'ayz' });
+    const id = await run(MOVE, { at: 3, end: 'cancel' });
+    for (const path of edited) await site.getEnsemble(path).other.setData(path, encodeUtf8('theirs'), -1);
+
+    await undo(id, 'window', disturbance);
+    const { output } = await site.run(MOVE, true);
+    expect(output.includes('no interrupted run'), output).toBe(!isResumable);
   });
 
   test('is undone and redone as a whole', async () => {

@@ -70,3 +70,8 @@ test('the incomplete parents of a subtree are relative to it, and other subtrees
   const file = createFile({}, { '': 3, a: 2, 'a/x': 1, b: 2, 'b/y': 1 });
   expect([...(await findIncompleteParents(file, 'a')).paths]).toEqual(['', 'x']);
 });
+
+test('the incomplete parents of a whole file keep their paths, and complete ones do not count', async () => {
+  const file = createFile({}, { '': 2, app: 2, 'app/x': 0, locks: 1, 'locks/y': 0 });
+  expect([...(await findIncompleteParents(file, '')).paths]).toEqual(['app']);
+});

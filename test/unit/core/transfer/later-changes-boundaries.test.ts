@@ -85,6 +85,17 @@ describe('a source without versions', () => {
     expect(await importYaml(text)).toEqual({ failure: expect.stringContaining(message), znodes: EXISTING });
   });
 
+  test.each([0, 1, 2])('a child of the root is created only if the root has lost none: %i', async (deletions) => {
+    const app = createApp();
+    const root = app.ensemble.node('/');
+    // As on a server, no transaction has created the root or /zookeeper, so the cversion started at -1.
+    Object.assign(root, { czxid: 0n, cversion: root.children.size - 2 + 2 * deletions });
+
+    const { end } = await app.import(toFile('yaml', 'gone: old'), { policy: 'unchanged', to: app.at('/') });
+    const expected = deletions === 0 ? [undefined, true] : [expect.stringContaining('may have deleted /gone'), false];
+    expect([end.failure?.message, app.ensemble.nodes.has('/gone')]).toEqual(expected);
+  });
+
   test.each([
     ['intact: {a: old, b: x}\nthinned: {a: old}', ['intact/b']],
     ['added: {b: {c: x}}', ['added', 'added/b', 'added/b/c']],

@@ -1,10 +1,10 @@
 /** Tests what a move may delete if other clients write meanwhile, and after it is resumed. */
 
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
 import { OPEN_ACL, Perms, type Acl } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
-import type { TransferJobDeps } from '#core/transfer/api.ts';
+import type { JobOptions, TransferJobDeps } from '#core/transfer/api.ts';
 import {
   createLiveEnsembleSubtreeRef,
   createSeededRandom,
@@ -74,6 +74,40 @@ test.each([
   const { end } = await runTransferJob(spec, {}, atPhase(phase, lock));
   expect(end.state).toBe(state);
   expect(list('/a')).toContain('y');
+});
+
+describe('a move that reads a source znode again after losing the connection at its deletion', () => {
+  async function moveWithLostDelete(change: Change, options: Partial<JobOptions> = {}) {
+    const { ensemble, spec, list } = setUp();
+    ensemble.fault = (operation) => {
+      const isDeletion = ensemble.nodes.has('/b/y') && ['delete', 'multi'].includes(operation);
+      if (!isDeletion) return null;
+
+      ensemble.fault = () => null;
+      change(ensemble);
+      return 'drop';
+    };
+
+    const { images } = await runTransferJob(spec, options);
+    const { data, acl } = images.findLast(({ path }) => path === '/a/y')!;
+    return { source: list('/a'), value: data && decodeUtf8(data), acl };
+  }
+
+  test('deletes it if it still equals its copy', async () => {
+    expect(await moveWithLostDelete(() => undefined)).toEqual({ source: [], value: 'v', acl: OPEN_ACL });
+  });
+
+  test('saves its value and its new ACL for the undo if ACLs are not copied', async () => {
+    const restrict: Change = (ensemble) => ensemble.setAcl('/a/y', WITHOUT_ADMIN);
+    expect(await moveWithLostDelete(restrict, { acl: false })).toEqual({ source: [], value: 'v', acl: WITHOUT_ADMIN });
+  });
+});
+
+test('a move leaves an ephemeral znode with its parent, and moves the others', async () => {
+  const { ensemble, spec, list } = setUp();
+  ensemble.put('/a/lock', 'v', OPEN_ACL, CreateMode.EPHEMERAL);
+  const { end } = await runTransferJob(spec);
+  expect([end.state, list('/a'), list('/b')]).toEqual(['done', ['', 'lock'], ['', 'x', 'y']]);
 });
 
 test('a move completes although an existing parent has empty data instead of null', async () => {

@@ -92,6 +92,28 @@ test.each([
   },
 );
 
+test('a move that is resumed while verifying stops at the copy of a job that was consumed meanwhile', async () => {
+  const { spec, atPhase, consume } = setUp();
+  const log = new MemoryAppendLog();
+  const first = startTransferJob(spec, {}, { log, ...atPhase('verifying', () => first.job.cancel()) });
+  await first.job.run();
+  consume();
+
+  expect((await runTransferJob(spec, {}, { log })).end.failure).toMatchObject(naming('/b/items/job-1'));
+});
+
+test("a move that is resumed while deleting does not take its own deletions for another client's", async () => {
+  const { ensemble, spec, list } = setUp();
+  const log = new MemoryAppendLog();
+  const first = startTransferJob(spec, {}, { log });
+  ensemble.after = () => ensemble.nodes.has('/a/items/job-1') || first.job.cancel();
+  expect((await first.job.run()).state).toBe('cancelled');
+  ensemble.after = () => undefined;
+
+  const { end } = await runTransferJob(spec, {}, { log });
+  expect([end.state, end.progress.counts.fail, list('/a')]).toEqual(['done', 0, []]);
+});
+
 test('a job that is consumed after the verification is reported as failed', async () => {
   const { spec, atPhase, consume } = setUp();
   const { items } = await runTransferJob(spec, {}, atPhase('removing', consume));

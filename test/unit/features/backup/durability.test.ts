@@ -1,12 +1,17 @@
 /** Tests that a power failure or a disk error during or after a backup cannot damage its archive. */
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { createSeededRandom } from '#core/base/random.ts';
 import { listArchivedFiles } from '#features/backup/core/manifest.ts';
 import { computeRecoveryOverview } from '#features/backup/core/recovery-windows.ts';
-import { readManifest, readRunStatus } from '#features/backup/node/archive-documents.ts';
+import {
+  MANIFEST_COPY_FILE,
+  MANIFEST_FILE,
+  readManifest,
+  readRunStatus,
+} from '#features/backup/node/archive-documents.ts';
 import { createFileWriter } from '#features/backup/node/file-writer.ts';
 import { runBackup, type BackupRun } from '#features/backup/node/run-backup.ts';
 import { updateVerificationRecord } from '#features/backup/node/verification-file.ts';
@@ -70,6 +75,21 @@ test('a file stays if the disk fails just after the manifest has listed it', asy
   beforeSync.mockImplementation(() => void (listFilesInManifest(root).length > 0 && createSystemFault('EIO')()));
   await expect(backUp(root)).rejects.toThrow('EIO');
   expect(listFilesInManifest(root).map((file) => existsSync(file))).toEqual([true]);
+});
+
+test('a file stays if the disk fails and neither the manifest nor its copy can be read', async () => {
+  const { root, beforeSync } = await recordFsyncs();
+  let listed: string[] = [];
+  beforeSync.mockImplementation(() => {
+    if (listed.length === 0) listed = listFilesInManifest(root);
+    if (listed.length === 0) return;
+
+    for (const name of [MANIFEST_FILE, MANIFEST_COPY_FILE]) writeFileSync(join(root, name), 'damaged');
+    createSystemFault('EIO')();
+  });
+
+  await expect(backUp(root)).rejects.toThrow('EIO');
+  expect(listed.map((file) => existsSync(file))).toEqual([true]);
 });
 
 test('a large file fails if a background flush has failed, although the last fsync would succeed', async () => {

@@ -55,6 +55,15 @@ describe('a cut', () => {
     expect(cutManifest(archive.manifest, await locate(8)).logs).toEqual(archive.manifest.logs);
   });
 
+  test('in a log that continues a source file keeps only the bytes up to its end', async () => {
+    const { server, archive, locate } = await backUp();
+    server.propose(3);
+    await archive.run(server.source);
+
+    const cut = cutManifest(archive.manifest, await locate(9));
+    expect(archive.readZxids(cut.logs.at(-1)!)).toEqual([8, 9].map(zxid));
+  });
+
   test('of everything keeps the snapshot before the logs, but not one of their first transaction', async () => {
     const { archive, addSnapshots } = await backUp();
     addSnapshots([zxid(1), zxid(1)]);

@@ -135,6 +135,19 @@ describe('a bound connection', () => {
     expect(onUnproven).not.toHaveBeenCalled();
   });
 
+  test('reports a session as being on its ensemble only if it was not replaced during its check', async () => {
+    const { binding, connect } = await bind();
+    expect(await binding.refresh()).toBe(true);
+
+    const reply = Promise.withResolvers<void>();
+    binding.onConnected(createClient(OTHER, OTHER, () => reply.promise));
+    binding.expectSession(false);
+    const refreshed = binding.refresh();
+    await connect(createClient(OWN));
+    reply.resolve();
+    expect(await refreshed).toBe(false);
+  });
+
   test('checks a session that opens while the fingerprint of the previous one is being read', async () => {
     const { binding, connect } = await bind();
     const reply = Promise.withResolvers<void>();

@@ -179,6 +179,15 @@ test.each<[string, string | undefined]>([
   expect(await listOperations()).toMatchObject([{ nodes: 2 * nodes }]);
 });
 
+test('a lost counter of children with ten other digits makes a move need the review, but not a paste', async () => {
+  const { h, transfer } = await setUp();
+  h.ensemble.put('/t/a/runs/1700000000');
+  raiseCounter(h, '/t/a/runs', 1_001);
+
+  expect(await transfer({ kind: 'move', confirmedNodes: 4 })).toEqual({ kind: 'review' });
+  expect(await transfer()).toMatchObject({ kind: 'done', resetCounters: { paths: ['/t/to/a/runs'] } });
+});
+
 test('a rename leaves a listed counter that its transaction cannot keep to a job', async () => {
   const { h, connectionId } = await setUp();
   h.ensemble.put('/t/a/idgen');

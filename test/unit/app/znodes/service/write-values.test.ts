@@ -57,6 +57,14 @@ test('nothing is written if a znode differs from the preview only in its ctime, 
   expect(h.client.count('setData')).toBe(0);
 });
 
+test('a znode that the call itself has written is not reported as changed', async () => {
+  const { h, params } = await setUp();
+  h.ensemble.before = (operation, path) => {
+    if (operation === 'setData' && path === '/b') h.ensemble.set('/b', Uint8Array.of(1));
+  };
+  expect(await h.call('node.writeValues', params)).toMatchObject({ written: 1, changed: [{ path: '/b' }] });
+});
+
 test('a changed znode is not reported as deleted if reading it fails', async () => {
   const { h, params } = await setUp();
   h.ensemble.before = (operation) => {

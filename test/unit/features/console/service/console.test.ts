@@ -255,3 +255,26 @@ test.each<[WriteRiskLevel, string, string | null, string]>([
     expect(state.writeStarted).toBe(expected === 'sent' || expected === 'confirmed');
   },
 );
+
+test.each([
+  [undefined, 'askProduction shop'],
+  ['/a', 'askName shop /a'],
+])('the prompt for a write named %s describes it, and names the ensemble that gets it', async (name, question) => {
+  const shown: string[] = [];
+  const ask = async (text: string): Promise<string> => {
+    shown.push(text);
+    return name ?? 'y';
+  };
+  const output = { canAsk: true, ask, progress: () => undefined };
+  const call = {
+    session: { name: 'staging', production: false },
+    scope: { output, signal: new AbortController().signal, flags: {} },
+    state: {},
+    print: (_kind: string, text: string) => shown.push(text),
+    text: (key: string, params: Record<string, string>) => [key, ...Object.values(params)].join(' ').trim(),
+  } as unknown as Parameters<typeof confirmWrite>[0];
+  const session = { ...call.session, name: 'shop', production: true };
+
+  await confirmWrite(call, { riskLevel: 'many', what: 'Delete /a.', session, ...(name && { name }) });
+  expect(shown).toEqual(['Delete /a.', question]);
+});

@@ -235,6 +235,18 @@ describe('local servers', () => {
     await manager.remove(dir);
   });
 
+  test('are not removed while another process uses their directory', async () => {
+    const manager = testServers();
+    const { dir } = await manager.create('abc', ensembleOfSize(1));
+    const lock = await acquireInstanceLock(join(dir, '.guard'));
+
+    await expect(manager.remove(dir).finally(() => lock?.release())).rejects.toThrow('is running the servers');
+    expect(readdirSync(dir)).toContain('server-1');
+
+    await manager.remove(dir);
+    expect(readdirSync(join(folder, 'servers'))).toStrictEqual([]);
+  });
+
   test('report why they failed to start', async () => {
     const manager = testServers('console.error("zooscope: the data directory is damaged"); process.exit(2)');
     const { dir } = await manager.create('abc', ensembleOfSize(1));
