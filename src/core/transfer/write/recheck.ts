@@ -170,14 +170,15 @@ const toDoneOutcome = (
     : WRITE_SUCCEEDED;
 
 /**
- * Whether the znode may still be the same znode, at the same version, as when its deletion was planned.
+ * Whether the znode may still be the same znode, with the same data and ACL versions, as when its deletion was planned.
  *
  * @param stat Null if the session cannot read the stat. The result is then true, and the server checks the version when
  *   it deletes the znode.
  */
 function isSameNodeVersion(version: number, plannedRecord: NodeRecord | null, stat: Stat | null): boolean {
   if (version === ANY_VERSION || stat === null) return true;
-  return plannedRecord !== null && stat.czxid === plannedRecord.stat?.czxid && stat.version === version;
+  const planned = plannedRecord?.stat;
+  return stat.czxid === planned?.czxid && stat.version === version && stat.aversion === planned.aversion;
 }
 
 /** Builds a record without data from whatever is known about an unreadable znode. */

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
 import { OPEN_ACL, Perms, type Acl } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
-import type { JobOptions, TransferJobDeps } from '#core/transfer/api.ts';
+import type { TransferJobDeps } from '#core/transfer/api.ts';
 import {
   createLiveEnsembleSubtreeRef,
   createSeededRandom,
@@ -77,7 +77,7 @@ test.each([
 });
 
 describe('a move that reads a source znode again after losing the connection at its deletion', () => {
-  async function moveWithLostDelete(change: Change, options: Partial<JobOptions> = {}) {
+  async function moveWithLostDelete(change: Change) {
     const { ensemble, spec, list } = setUp();
     ensemble.fault = (operation) => {
       const isDeletion = ensemble.nodes.has('/b/y') && ['delete', 'multi'].includes(operation);
@@ -88,7 +88,7 @@ describe('a move that reads a source znode again after losing the connection at 
       return 'drop';
     };
 
-    const { images } = await runTransferJob(spec, options);
+    const { images } = await runTransferJob(spec);
     const { data, acl } = images.findLast(({ path }) => path === '/a/y')!;
     return { source: list('/a'), value: data && decodeUtf8(data), acl };
   }
@@ -97,9 +97,9 @@ describe('a move that reads a source znode again after losing the connection at 
     expect(await moveWithLostDelete(() => undefined)).toEqual({ source: [], value: 'v', acl: OPEN_ACL });
   });
 
-  test('saves its value and its new ACL for the undo if ACLs are not copied', async () => {
-    const restrict: Change = (ensemble) => ensemble.setAcl('/a/y', WITHOUT_ADMIN);
-    expect(await moveWithLostDelete(restrict, { acl: false })).toEqual({ source: [], value: 'v', acl: WITHOUT_ADMIN });
+  test('leaves it if its ACL has changed, because its copy has the old one', async () => {
+    const { source } = await moveWithLostDelete((ensemble) => ensemble.setAcl('/a/y', WITHOUT_ADMIN));
+    expect(source).toEqual(['', 'y']);
   });
 });
 
