@@ -106,6 +106,16 @@ test('the undo of a redo removes its znode after a later deletion was redone, an
   expect([await undo(redo), paths()]).toEqual([[], ['/t']]);
 });
 
+test('the undo of a set restores the old value after a later deletion was undone by its first entry', async () => {
+  const { world, newest, undo, deletion, undoOfDeletion } = await redoCreation();
+  await world.runConsole('set /t/a other');
+  const set = await world.runConsole('set /t/a value').then(newest);
+  await world.runConsole('delete /t/a');
+  await undo(undoOfDeletion);
+  await undo(deletion);
+  expect([await undo(set), world.tree.get('/t/a')?.data]).toEqual([[], 'other']);
+});
+
 test("the undo of a redo leaves another client's equal znode, although an undo has recreated that too", async () => {
   const { world, create, newest, undo, paths, redo } = await redoCreation();
   await world.run(world.other.delete('/t/a', -1));

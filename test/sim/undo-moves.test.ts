@@ -52,6 +52,18 @@ test('the copies of a stopped move stay until the run that completed it is undon
   expect(paths()).toEqual(['/t', '/t/a', '/t/b', '/t/a/x', '/t/a/z', '/t/b/z']);
 });
 
+test("a move's copy stays if an older entry has restored its source, and another client has overwritten that", async () => {
+  const { world, newest, undo } = await setUpOpen('/t', '/t/a');
+  const deletion = await world.runConsole('delete /t/a').then(newest);
+  const undoOfDeletion = await undo(deletion).then(newest);
+  const moved = await move(world, 'stop').then(newest);
+  await undo(undoOfDeletion);
+  await undo(deletion);
+  await world.run(world.other.setData('/t/a', encodeUtf8('theirs'), -1));
+  await undo(moved);
+  expect(world.tree.get('/t/b')?.data).toBe('old /t/a');
+});
+
 test('the copy of an older value stays after the second run is undone, and the advice is to compare', async () => {
   const { world, first, newest, undo } = await stopMoveAtConflict();
   await world.run(world.other.setData('/t/a/x', encodeUtf8('newer'), -1));

@@ -64,8 +64,8 @@ export function createRecreationFinder(
     if (ofRecorded.length > 0 || recreations.length === 0) return ofRecorded;
 
     // A deletion that was redone can be undone again by its first entry, which has a predecessor of the recorded znode.
-    // Its value may be older. The undo of an ACL change compares no values, and could expose it.
-    if (recorded.action === 'setAcl') return [];
+    // The value may then be another, so this is safe only for the undos that compare it with the one that was written.
+    if (recorded.action !== 'create' && recorded.action !== 'setData') return [];
     const earlier = (await ever.list(path, recorded.stat.czxid)).filter(isExact);
     return recreations.filter((each) => isExact(each) && earlier.some(({ original }) => original === each.original));
   };
