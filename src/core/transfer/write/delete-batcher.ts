@@ -1,6 +1,6 @@
 /**
  * Combines the deletes of a job into multi requests. Each znode has the same checks and the same outcome as if it were
- * deleted alone: its czxid is read just before the request, and the request carries its version.
+ * deleted alone: its stat is read just before the request, and the request carries its version.
  */
 
 import { BATCHING_THRESHOLDS } from '../batching-thresholds.ts';
@@ -11,6 +11,8 @@ import { deleteZnodes, readStatsBeforeDelete } from './delete-znodes.ts';
 import {
   classifyDeleteError,
   classifyWriteError,
+  hasOtherAclVersion,
+  ZNODE_MODIFIED,
   ZNODE_RECREATED,
   performNodeWrite,
   toUnsentOutcome,
@@ -26,6 +28,7 @@ interface QueuedDelete {
   readonly czxid: bigint | null;
   readonly path: string;
   readonly version: number;
+  readonly aversion: number | undefined;
   readonly dataLength: number;
   readonly resolve: (outcome: JobWriteOutcome) => void;
 }
@@ -67,8 +70,9 @@ export class DeleteBatcher implements WriteBatcher {
     const { path, act, czxid, note } = step;
     if (act.kind !== 'remove') return performNodeWrite(this.#endpoint, path, act, czxid);
     if (this.#queue.isIdle && this.#successes < this.#requiredSuccesses) return this.#deleteSingle(step);
-    const { version } = act;
-    return new Promise((resolve) => this.#queue.add({ czxid, path, version, dataLength: note.dataLength, resolve }));
+    const { version, aversion } = act;
+    const { dataLength } = note;
+    return new Promise((resolve) => this.#queue.add({ czxid, path, version, aversion, dataLength, resolve }));
   }
 
   async #deleteSingle({ path, act, czxid }: WriteStep): Promise<JobWriteOutcome> {
@@ -110,6 +114,7 @@ export class DeleteBatcher implements WriteBatcher {
           const stat = stats[index];
           if (stat !== undefined && stat?.czxid !== znode.czxid)
             settle([znode], stat ? ZNODE_RECREATED : WRITE_SUCCEEDED);
+          else if (hasOtherAclVersion(znode, stat)) settle([znode], ZNODE_MODIFIED);
         }
       } catch (error) {
         settle(znodes, toUnsentOutcome(classifyWriteError(error)));

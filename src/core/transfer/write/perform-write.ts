@@ -38,7 +38,12 @@ export type NodeWriteOperation =
       /** The ACL that `acl` replaces. It is restored if `acl` has added readers and the data cannot be written. */
       readonly previousAcl?: readonly Acl[] | null;
     }
-  | { readonly kind: 'remove'; readonly version: number };
+  | {
+      readonly kind: 'remove';
+      readonly version: number;
+      /** The version of the ACL that the job has copied or saved, if it has read one. */
+      readonly aversion?: number | undefined;
+    };
 
 /**
  * The outcome of a write. `again` means that the result is unknown or that another client interfered. `ends` means that
@@ -123,6 +128,7 @@ async function writeIfSameNode(
     if (stat !== undefined && stat.czxid !== czxid) {
       return removes ? ZNODE_RECREATED : { kind: 'again', error: new KeeperError(ErrorCode.BadVersion, path) };
     }
+    if (removes && hasOtherAclVersion(act, stat)) return ZNODE_MODIFIED;
     // setACL does not check the version of the data.
     if (!removes && act.aclFirst === true && stat !== undefined && stat.version !== act.data?.version)
       return { kind: 'again', error: new KeeperError(ErrorCode.BadVersion, path) };
@@ -183,12 +189,18 @@ export const REMAINING_CHILDREN_MESSAGE = 'the znode has children that were skip
 
 export const ZNODE_RECREATED = skipped('changed', 'the znode was deleted and recreated during the job');
 
+export const ZNODE_MODIFIED = skipped('changed', 'the znode was modified during the job');
+
+/** A delete request checks only the version of the data. A later ACL would be missing from the copy and the undo. */
+export const hasOtherAclVersion = ({ aversion }: { aversion?: number | undefined }, stat?: Stat | null): boolean =>
+  aversion !== undefined && stat != null && stat.aversion !== aversion;
+
 export function classifyDeleteError(error: unknown): JobWriteOutcome {
   if (error instanceof CancelledError) return WRITE_WITHDRAWN;
   // The znode is already gone, which is the desired result.
   if (isKeeperError(error, 'NoNode')) return WRITE_SUCCEEDED;
   if (isKeeperError(error, 'NotEmpty')) return skipped('hasChildren', REMAINING_CHILDREN_MESSAGE);
-  if (isKeeperError(error, 'BadVersion')) return skipped('changed', 'the znode was modified during the job');
+  if (isKeeperError(error, 'BadVersion')) return ZNODE_MODIFIED;
   return classifyWriteError(error);
 }
 

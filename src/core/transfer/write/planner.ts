@@ -453,10 +453,12 @@ export class TransferWritePlanner {
     if (waiting.blocked || waiting.hasExcluded) {
       out.steps.push(createReportOnlyStep(relative, toBlockedRemovalReport(waiting), !waiting.blocked, false));
     } else if (this.#options.dryRun) out.steps.push(createReportOnlyStep(relative, note, false, false));
-    else
-      out.steps.push(
-        createWriteStep(this.#options, relative, { kind: 'remove', version: waiting.version }, note, before),
-      );
+    else {
+      // A checkpoint has no ACL, so the user can correct one before resuming.
+      const aversion = before?.acl ? before.stat?.aversion : undefined;
+      const act: NodeWriteOperation = { kind: 'remove', version: waiting.version, aversion };
+      out.steps.push(createWriteStep(this.#options, relative, act, note, before));
+    }
   }
 
   #imagesFor(path: string, act: NodeWriteOperation, now: NodeRecord): ZnodeBeforeImage[] {

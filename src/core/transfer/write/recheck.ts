@@ -15,6 +15,8 @@ import {
   ANY_VERSION,
   createOutcomeForNewZnode,
   WRITE_SUCCEEDED,
+  hasOtherAclVersion,
+  ZNODE_MODIFIED,
   type JobWriteOutcome,
   type NodeChange,
   type NodeWriteOperation,
@@ -76,8 +78,8 @@ function decideDeletionRetry(
   current: ZnodeRecordOrSkippedEntry,
 ): Partial<ZnodeRereadResult> {
   const stat = isSkippedEntry(current) ? (current.head?.stat ?? null) : current.stat;
-  if (!isSameNodeVersion(deletion.version, plannedRecord, stat))
-    return { outcome: skipAsChanged('the znode was modified during the job') };
+  if (!isSameNodeVersion(deletion.version, plannedRecord, stat) || hasOtherAclVersion(deletion, stat))
+    return { outcome: ZNODE_MODIFIED };
 
   return { act: deletion, now: asNodeRecord(current) };
 }
@@ -170,15 +172,14 @@ const toDoneOutcome = (
     : WRITE_SUCCEEDED;
 
 /**
- * Whether the znode may still be the same znode, with the same data and ACL versions, as when its deletion was planned.
+ * Whether the znode may still be the same znode, at the same version, as when its deletion was planned.
  *
  * @param stat Null if the session cannot read the stat. The result is then true, and the server checks the version when
  *   it deletes the znode.
  */
 function isSameNodeVersion(version: number, plannedRecord: NodeRecord | null, stat: Stat | null): boolean {
   if (version === ANY_VERSION || stat === null) return true;
-  const planned = plannedRecord?.stat;
-  return stat.czxid === planned?.czxid && stat.version === version && stat.aversion === planned.aversion;
+  return plannedRecord !== null && stat.czxid === plannedRecord.stat?.czxid && stat.version === version;
 }
 
 /** Builds a record without data from whatever is known about an unreadable znode. */

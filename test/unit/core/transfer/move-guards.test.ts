@@ -1,10 +1,11 @@
 /** Tests what a move may delete if other clients write meanwhile, and after it is resumed. */
 
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
 import { OPEN_ACL, Perms, type Acl } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
 import type { TransferJobDeps } from '#core/transfer/api.ts';
+import { BATCHING_THRESHOLDS } from '#core/transfer/batching-thresholds.ts';
 import {
   createLiveEnsembleSubtreeRef,
   createSeededRandom,
@@ -76,31 +77,54 @@ test.each([
   expect(list('/a')).toContain('y');
 });
 
-describe('a move that reads a source znode again after losing the connection at its deletion', () => {
-  async function moveWithLostDelete(change: Change) {
+test.each([
+  ['stays', WITHOUT_ADMIN, ['', 'y']],
+  ['is deleted', null, []],
+])('after a lost connection, a source znode %s if it has got the ACL %j', async (_title, acl, left) => {
+  const { ensemble, spec, list } = setUp();
+  ensemble.setAcl('/a/y', OPEN_ACL);
+  ensemble.fault = (operation) => {
+    if (!ensemble.nodes.has('/b/y') || !['delete', 'multi'].includes(operation)) return null;
+
+    ensemble.fault = () => null;
+    if (acl !== null) ensemble.setAcl('/a/y', acl);
+    return 'drop';
+  };
+  await runTransferJob(spec);
+  expect(list('/a')).toEqual(left);
+});
+
+test.each([1, BATCHING_THRESHOLDS.deletesBeforeBatching + 200])(
+  'a move keeps a parent that gets another ACL while its %i children are deleted',
+  async (count) => {
     const { ensemble, spec, list } = setUp();
-    ensemble.fault = (operation) => {
-      const isDeletion = ensemble.nodes.has('/b/y') && ['delete', 'multi'].includes(operation);
-      if (!isDeletion) return null;
-
-      ensemble.fault = () => null;
-      change(ensemble);
-      return 'drop';
+    for (let index = 0; index < count; index++) ensemble.put(`/a/y/n${index}`, 'v');
+    ensemble.put('/a/z', 'v');
+    ensemble.setAcl('/a/z', OPEN_ACL);
+    ensemble.after = () => {
+      if (ensemble.nodes.has('/a/x')) return;
+      ensemble.after = () => undefined;
+      ensemble.setAcl('/a/y', WITHOUT_ADMIN);
     };
+    const { items } = await runTransferJob(spec);
+    expect(list('/a')).toEqual(['', 'y']);
+    expect(listJobOutcomesForPath(items, 'y')).toContain('leave changed');
+  },
+);
 
-    const { images } = await runTransferJob(spec);
-    const { data, acl } = images.findLast(({ path }) => path === '/a/y')!;
-    return { source: list('/a'), value: data && decodeUtf8(data), acl };
-  }
+test('a resumed deletion deletes a parent whose ACL was corrected while it was stopped', async () => {
+  const { ensemble, at, list } = setUp();
+  const spec = { kind: 'delete', at: at('/a') } as const;
+  for (let index = 0; index < 300; index++) ensemble.put(`/a/y/n${index}`, 'v');
+  const log = new MemoryAppendLog();
+  const first = startTransferJob(spec, {}, { log });
+  ensemble.after = () => ensemble.nodes.has('/a/y/n100') || first.job.cancel();
+  expect((await first.job.run()).state).toBe('cancelled');
+  ensemble.after = () => undefined;
+  ensemble.setAcl('/a', OPEN_ACL);
 
-  test('deletes it if it still equals its copy', async () => {
-    expect(await moveWithLostDelete(() => undefined)).toEqual({ source: [], value: 'v', acl: OPEN_ACL });
-  });
-
-  test('leaves it if its ACL has changed, because its copy has the old one', async () => {
-    const { source } = await moveWithLostDelete((ensemble) => ensemble.setAcl('/a/y', WITHOUT_ADMIN));
-    expect(source).toEqual(['', 'y']);
-  });
+  await runTransferJob(spec, {}, { log });
+  expect(list('/a')).toEqual([]);
 });
 
 test('a move leaves an ephemeral znode with its parent, and moves the others', async () => {
