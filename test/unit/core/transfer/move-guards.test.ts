@@ -115,10 +115,12 @@ test.each([1, BATCHING_THRESHOLDS.deletesBeforeBatching + 200])(
 test('a resumed deletion deletes a parent whose ACL was corrected while it was stopped', async () => {
   const { ensemble, at, list } = setUp();
   const spec = { kind: 'delete', at: at('/a') } as const;
-  for (let index = 0; index < 300; index++) ensemble.put(`/a/y/n${index}`, 'v');
+  for (let index = 0; index < 1_000; index++) ensemble.put(`/a/y/n${index}`, 'v');
   const log = new MemoryAppendLog();
   const first = startTransferJob(spec, {}, { log });
-  ensemble.after = () => ensemble.nodes.has('/a/y/n100') || first.job.cancel();
+  // Without a checkpoint that defers the parent's deletion, the resumed job would read the parent again.
+  const hasDeferredDeletion = () => log.lines.some((line) => line.includes('"act":"remove"'));
+  ensemble.after = () => hasDeferredDeletion() && first.job.cancel();
   expect((await first.job.run()).state).toBe('cancelled');
   ensemble.after = () => undefined;
   ensemble.setAcl('/a', OPEN_ACL);
