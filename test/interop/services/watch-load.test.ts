@@ -5,11 +5,13 @@ import { connect } from '#hosts/library/client.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
 import { startFaultProxy } from '../../support/fault-proxy.ts';
 import { NetworkLink } from '../../support/network-link.ts';
-import { describeWithPrerequisites } from '../../support/requirements.ts';
+import { describeWithPrerequisites, findPrerequisite } from '../../support/requirements.ts';
 import { TrafficMeter, type Exchange } from '../../support/traffic-meter.ts';
 import { pollUntilValueAvailable, startInteropApp } from './app.ts';
 
-const TIGHT_HEAP = ['-Xms144m', '-Xmx144m', '-XX:+ExitOnOutOfMemoryError', '-XX:-UseSerialGC', '-XX:+UseG1GC'];
+/** ZooKeeper 3.8 needs more memory for the writes alone. */
+const HEAP = findPrerequisite('zookeeper')?.version.startsWith('3.8.') ? '196m' : '144m';
+const TIGHT_HEAP = [`-Xms${HEAP}`, `-Xmx${HEAP}`, '-XX:+ExitOnOutOfMemoryError', '-XX:-UseSerialGC', '-XX:+UseG1GC'];
 const GROWN_BYTES = 900_000;
 
 /** Returns the largest total size of the replies that were requested and had not arrived. */
@@ -21,7 +23,7 @@ function findPeakOutstandingBytes(exchanges: readonly Exchange[]): number {
   return Math.max(...exchanges.map(({ sentAt }) => sumAt(sentAt)));
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'watches on a server of 144 MB', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'watches on a server with a small heap', () => {
   test('when 50 watched znodes grow from 2 bytes to 900 kB, at most 8 MiB are outstanding', async () => {
     await using apache = await startApacheStandalone({
       jvm: TIGHT_HEAP,
