@@ -159,6 +159,7 @@ async function createPlanner(
       juteMaxBuffer: endpoint.juteMaxBuffer,
       dryRun: run.options.dryRun,
       isSelection: options.isSelection,
+      isMoveSource: options.isMoveSource,
       before,
       tools: run.deps.tools,
       log: run.log,

@@ -35,6 +35,7 @@ export interface WritePlannerOptions {
   readonly dryRun: boolean;
   /** Whether the job visits only selected znodes, so that one to delete may have children that it never sees. */
   readonly isSelection?: boolean | undefined;
+  readonly isMoveSource?: boolean | undefined;
   readonly before: UndoBeforeImageStore | null;
   readonly tools: TransferPlatformUtils;
   readonly log: JobResumeLog;

@@ -454,8 +454,8 @@ export class TransferWritePlanner {
       out.steps.push(createReportOnlyStep(relative, toBlockedRemovalReport(waiting), !waiting.blocked, false));
     } else if (this.#options.dryRun) out.steps.push(createReportOnlyStep(relative, note, false, false));
     else {
-      // A checkpoint has no ACL, so the user can correct one before resuming.
-      const aversion = before?.acl ? before.stat?.aversion : undefined;
+      // A checkpoint has no ACL, so the user can correct one before resuming. The copy of a move would not get it.
+      const aversion = before?.acl || this.#options.isMoveSource ? before?.stat?.aversion : undefined;
       const act: NodeWriteOperation = { kind: 'remove', version: waiting.version, aversion };
       out.steps.push(createWriteStep(this.#options, relative, act, note, before));
     }

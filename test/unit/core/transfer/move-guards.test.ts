@@ -112,9 +112,12 @@ test.each([1, BATCHING_THRESHOLDS.deletesBeforeBatching + 200])(
   },
 );
 
-test('a resumed deletion deletes a parent whose ACL was corrected while it was stopped', async () => {
-  const { ensemble, at, list } = setUp();
-  const spec = { kind: 'delete', at: at('/a') } as const;
+test.each([
+  ['delete', []],
+  ['move', ['']],
+])('a resumed %s leaves %j if a parent has got another ACL while it was stopped', async (kind, left) => {
+  const { ensemble, at, list, spec: move } = setUp();
+  const spec = kind === 'move' ? move : ({ kind: 'delete', at: at('/a') } as const);
   for (let index = 0; index < 1_000; index++) ensemble.put(`/a/y/n${index}`, 'v');
   const log = new MemoryAppendLog();
   const first = startTransferJob(spec, {}, { log });
@@ -126,7 +129,7 @@ test('a resumed deletion deletes a parent whose ACL was corrected while it was s
   ensemble.setAcl('/a', OPEN_ACL);
 
   await runTransferJob(spec, {}, { log });
-  expect(list('/a')).toEqual([]);
+  expect(list('/a')).toEqual(left);
 });
 
 test('a move leaves an ephemeral znode with its parent, and moves the others', async () => {
