@@ -8,11 +8,14 @@ import type { JournaledJob } from '../../writes/service/journaled-job.ts';
 export function joinPreviews(first: UndoPreview, second: UndoPreview): UndoPreview {
   const nextIndex = Math.max(-1, ...first.items.map(({ index }) => index)) + 1;
   const parents = [...(first.parents ?? []), ...(second.parents ?? [])];
+  // Two runs of a deletion may both have saved a znode, which is recreated only once.
+  const created = new Set(first.items.filter(({ action }) => action === 'create').map(({ path }) => path));
+  const later = second.items.filter(({ action, path }) => action !== 'create' || !created.has(path));
   return {
     ...second,
     ...first,
-    items: [...first.items, ...second.items.map((item) => ({ ...item, index: item.index + nextIndex }))],
-    total: first.total + second.total,
+    items: [...first.items, ...later.map((item) => ({ ...item, index: item.index + nextIndex }))],
+    total: first.total + second.total - (second.items.length - later.length),
     ...(parents.length > 0 && { parents }),
     undoBytes: first.undoBytes + second.undoBytes,
   };
