@@ -219,18 +219,18 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
 
   test('a deletion skips a znode with a hidden ACL, and says which permission it needs', async () => {
     const { other } = suite;
-    await other.create('/mixed', '');
-    await other.create('/mixed/open', '');
-    await other.create('/mixed/hidden', 'gold', { acl: [BOB_ACL_ENTRY, { ...OPEN_ACL_ENTRY, perms: 1 }] });
+    await other.create('/guarded', '');
+    await other.create('/guarded/open', '');
+    await other.create('/guarded/hidden', 'gold', { acl: [BOB_ACL_ENTRY, { ...OPEN_ACL_ENTRY, perms: 1 }] });
     const { page, app } = await suite.openShared();
-    await clickTreeRowMenuItem(page, '/mixed', 'Delete…');
+    await clickTreeRowMenuItem(page, '/guarded', 'Delete…');
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('button', { name: /^Delete \d/ }).click();
-    const row = dialog.getByRole('status').getByRole('listitem').filter({ hasText: '/mixed/hidden' });
+    const row = dialog.getByRole('status').getByRole('listitem').filter({ hasText: '/guarded/hidden' });
     expect(await row.textContent()).toContain('Add credentials with READ and ADMIN permission');
     await captureScreenshotVariants(app, page, 'delete-hidden-acl');
-    expect(await other.exists('/mixed/hidden')).not.toBeNull();
-    expect(await other.exists('/mixed/open')).toBeNull();
+    expect(await other.exists('/guarded/hidden')).not.toBeNull();
+    expect(await other.exists('/guarded/open')).toBeNull();
   });
 
   test('a production connection is marked, and requires the typed name before a delete', async () => {
