@@ -111,7 +111,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).click();
     expect(await readValues(PATHS)).toEqual(before.map((value) => value.replace('db-7', 'db-8')));
     expect(await suite.other.run('result = len({zk.exists(path).mzxid for path in args})', PATHS)).toBe(1);
-    await dialog.getByRole('textbox').fill('config');
+    await dialog.getByLabel('Type “config” to confirm').fill('config');
     await dialog.getByRole('button', { name: /^Undo [\d,]+ change/ }).click();
     await retryUntilPasses(async () => expect(await readValues(PATHS)).toEqual(before));
   });

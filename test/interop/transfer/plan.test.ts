@@ -196,9 +196,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     'a moved value is recognised although its old znode follows 900 of %i bytes',
     async (bytes) => {
       await create({ z: '' });
-      await Promise.all(
-        Array.from({ length: 900 }, (_, at) => superuser.create(`${root}/z/${at}`, Buffer.alloc(bytes))),
-      );
+      // With 90 MB at once, a busy server can stay silent for longer than the session allows.
+      for (let at = 0; at < 900; at++) await superuser.create(`${root}/z/${at}`, Buffer.alloc(bytes));
       await create({ 'z/db': 'hunter2' }, PRIVATE);
       const { err } = await run([...importFiles({ a: 'old', b: 'hunter2' }), ...MIRROR, '--dry-run']);
       expect(err).toContain(`a private value, but has a more permissive ACL: ${root}/b.`);
