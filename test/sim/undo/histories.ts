@@ -71,6 +71,8 @@ interface Change {
   readonly promised: Map<string, Znode | undefined>;
   /** The paths whose state before the job's first write is unknown, also if the job is resumed. */
   readonly racedPaths: Set<string>;
+  /** The czxids of the promised znodes that the undo of another run has recreated with their value. */
+  readonly recreated: Map<string, bigint>;
   /** A repeated undo does not look at what it has restored before. */
   isUntouched: boolean;
 }
@@ -199,6 +201,7 @@ class History {
     for (const each of listedBefore) {
       const other = this.#changes.get(each.id);
       if (other?.job === change.job && (other === change || other.isUndo)) other.isUntouched = false;
+      else if (other?.job === change.job) this.#recordRecreations(other, before);
     }
     if (this.#stopped?.ids.includes(id)) this.#stopped = null;
     this.#seen.add(`${change.isUndo ? 'redo' : 'undo'} ${change.job.verb} ${succeeded ? 'done' : 'incomplete'}`);
@@ -218,9 +221,17 @@ class History {
     }
   }
 
-  #checkRestored({ job, isUndo, promised }: Change, before: Tree): void {
+  #recordRecreations({ promised, recreated }: Change, before: Tree): void {
+    for (const [path, { value, czxid }] of this.#tree)
+      if (!before.has(path) && promised.get(path)?.value === value) recreated.set(path, czxid);
+  }
+
+  #checkRestored({ job, isUndo, promised, recreated }: Change, before: Tree): void {
     for (const [path, wanted] of promised) {
       const found = this.#tree.get(path);
+      // Such a znode is restored already, so a later write to it must stay.
+      if (found !== undefined && found.czxid === recreated.get(path) && found.value === before.get(path)?.value)
+        continue;
       if (found?.value !== wanted?.value)
         throw new Error(`the undo succeeded, but ${path} has ${found?.value} instead of ${wanted?.value}`);
 
@@ -244,6 +255,7 @@ class History {
         valuesOfUndos: new Set(),
         promised: new Map(),
         racedPaths: new Set(),
+        recreated: new Map(),
         isUntouched: true,
       });
       this.trace.push(`  recorded ${id} ${path}`);
