@@ -196,7 +196,8 @@ async function previewSides(deps: HistoryDeps, request: UndoRequest, signal: Can
     const selection = { operationId: operation.operationId, indexes: at === 0 ? request.indexes : null };
     previews.push(await previewUndo(previewDeps, { ...request, ...selection }, signal));
   }
-  return previews.reduce(joinPreviews);
+  const isOneConnection = sides.every(({ connection }) => connection === sides[0].connection);
+  return previews.reduce((first, second) => joinPreviews(first, second, isOneConnection));
 }
 
 async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<JobService['startCustomJob']> {

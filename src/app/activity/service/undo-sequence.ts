@@ -5,12 +5,14 @@ import type { JobProgress, JobResult } from '#core/transfer/api.ts';
 import type { UndoPreview } from '../../history/contract/history.ts';
 import type { JournaledJob } from '../../writes/service/journaled-job.ts';
 
-export function joinPreviews(first: UndoPreview, second: UndoPreview): UndoPreview {
+export function joinPreviews(first: UndoPreview, second: UndoPreview, isOneConnection: boolean): UndoPreview {
   const nextIndex = Math.max(-1, ...first.items.map(({ index }) => index)) + 1;
   const parents = [...(first.parents ?? []), ...(second.parents ?? [])];
   // Two runs of a deletion may both have saved a znode, which is recreated only once.
   const created = new Set(first.items.filter(({ action }) => action === 'create').map(({ path }) => path));
-  const later = second.items.filter(({ action, path }) => action !== 'create' || !created.has(path));
+  const later = second.items.filter(
+    ({ action, path }) => !(isOneConnection && action === 'create' && created.has(path)),
+  );
   return {
     ...second,
     ...first,
