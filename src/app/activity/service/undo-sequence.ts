@@ -5,14 +5,19 @@ import type { JobProgress, JobResult } from '#core/transfer/api.ts';
 import type { UndoPreview } from '../../history/contract/history.ts';
 import type { JournaledJob } from '../../writes/service/journaled-job.ts';
 
+type PreviewItems = UndoPreview['items'];
+
+/** Two runs of a deletion may both have saved a znode, which is recreated only once. */
+function omitRepeatedCreates(earlier: PreviewItems, later: PreviewItems): PreviewItems {
+  const created = new Set(earlier.filter(({ action }) => action === 'create').map(({ path }) => path));
+  return later.filter(({ action, path }) => action !== 'create' || !created.has(path));
+}
+
+/** @param isOneConnection Whether equal paths name the same znode. In a move between two ensembles they do not. */
 export function joinPreviews(first: UndoPreview, second: UndoPreview, isOneConnection: boolean): UndoPreview {
   const nextIndex = Math.max(-1, ...first.items.map(({ index }) => index)) + 1;
   const parents = [...(first.parents ?? []), ...(second.parents ?? [])];
-  // Two runs of a deletion may both have saved a znode, which is recreated only once.
-  const created = new Set(first.items.filter(({ action }) => action === 'create').map(({ path }) => path));
-  const later = second.items.filter(
-    ({ action, path }) => !(isOneConnection && action === 'create' && created.has(path)),
-  );
+  const later = isOneConnection ? omitRepeatedCreates(first.items, second.items) : second.items;
   return {
     ...second,
     ...first,
