@@ -12,8 +12,6 @@ updates:
     # For the reasons, see "Dependencies" in CONTRIBUTING.md.
     ignore:
       - { dependency-name: '@types/node', update-types: ['version-update:semver-major'] }
-      - { dependency-name: electron, update-types: ['version-update:semver-major'] }
-      - { dependency-name: playwright-core }
       - { dependency-name: typescript, update-types: ['version-update:semver-major'] }
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/*]
