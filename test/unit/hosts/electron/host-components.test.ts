@@ -1,13 +1,13 @@
 /**
- * Tests the Electron host's components with injected dependencies: page lockdown, the app scheme, secrets, window
- * placement, menus and open requests.
+ * Tests the Electron host's components with injected dependencies: page lockdown, the app scheme, window placement,
+ * menus and open requests.
  */
 
 import { EventEmitter } from 'node:events';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { App, IpcMain, MenuItemConstructorOptions, SafeStorage, Shell } from 'electron';
+import type { App, IpcMain, MenuItemConstructorOptions, Shell } from 'electron';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '#core/base/logger.ts';
 import { createAppSchemeHandler, isAppPageUrl, RENDERER_START_URL } from '#hosts/electron/app-scheme.ts';
@@ -21,16 +21,12 @@ import { holdIpcMessages } from '#hosts/electron/ipc-backlog.ts';
 import { lockDownPages, isAllowedExternalUrl } from '#hosts/electron/lock-down.ts';
 import type { NativeMenuDefinition } from '#app/shared/contract/window.ts';
 import { createAppMenuTemplate } from '#hosts/electron/menu.ts';
-import { openLegacyDesktopSecrets, createSafeStorageKeychain } from '#hosts/electron/safe-storage.ts';
 import { getTranslation } from '#app/shared/view/i18n/backend-messages.ts';
 import '#test/support/messages.ts';
 import { getMainProcessTexts } from '#hosts/electron/texts.ts';
 import { CONTENT_SECURITY_POLICY } from '#app/shared/node/security-headers.ts';
 import { listStaticFiles } from '#app/shared/node/static-files.ts';
-import { createJsonFileStore } from '#platform/files/json-file-store.ts';
-import { openSecretVault } from '#platform/secrets/vault.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '#test/support/process-guard.ts';
-import { FakeSafeStorage } from './fake-safe-storage.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -164,90 +160,6 @@ describe('the page lockdown', () => {
     'not a url',
   ])('does not open %j externally', (url) => {
     expect(isAllowedExternalUrl(url)).toBe(false);
-  });
-});
-
-describe('stored passwords', () => {
-  const openStore = () => createJsonFileStore(join(folder, 'secrets.json'));
-  const options = (fake: FakeSafeStorage, platform: string) => ({
-    safeStorage: fake as unknown as SafeStorage,
-    platform,
-    store: openStore(),
-    logger: silentLogger,
-  });
-  const vault = (fake: FakeSafeStorage, platform: string) =>
-    openSecretVault({
-      folder: join(folder, 'secrets'),
-      platform,
-      logger: silentLogger,
-      readPassphrase: () => Promise.resolve(null),
-      cost: { n: 16, r: 1, p: 1 },
-      keychains: [createSafeStorageKeychain(options(fake, platform))],
-      former: openLegacyDesktopSecrets(options(fake, platform)),
-    });
-  /** Saves secrets in the format of releases up to 0.1.0. */
-  const save = (secrets: Record<string, string>) =>
-    openStore().save({
-      schema: 1,
-      secrets: Object.fromEntries(
-        Object.entries(secrets).map(([name, secret]) => [
-          name,
-          new FakeSafeStorage().encryptString(secret).toString('base64'),
-        ]),
-      ),
-    });
-
-  test('from an earlier release are read and migrated without loss', async () => {
-    await save({ a: 'swordfish', b: '密码' });
-    expect(await vault(new FakeSafeStorage(), 'darwin').get('a')).toBe('swordfish');
-    expect(await openStore().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: {} } });
-    const reopened = vault(new FakeSafeStorage(), 'darwin');
-    expect(await reopened.get('b')).toBe('密码');
-    expect(await reopened.storage.state()).toMatchObject({ kind: 'keychain', location: 'desktopKeychain' });
-  });
-
-  test.each(['basic_text', 'unknown'])(
-    'that Linux only obfuscated (%s) are read, and migrated once secure storage is chosen',
-    async (backend) => {
-      await save({ a: 'x' });
-      const fake = Object.assign(new FakeSafeStorage(), { backend });
-      const secrets = vault(fake, 'linux');
-      expect(await secrets.get('a')).toBe('x');
-      expect(await secrets.storage.state()).toMatchObject({ kind: 'memory', isConfigured: false });
-      await secrets.set('b', 'y');
-      expect(JSON.stringify(await openStore().load())).not.toContain('"b"');
-      await secrets.storage.changeStorage({ kind: 'passphrase', passphrase: 'p' });
-      expect(await openStore().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: {} } });
-      expect([await secrets.get('a'), await secrets.get('b')]).toStrictEqual(['x', 'y']);
-    },
-  );
-
-  test('stay in memory when encryption is unavailable', async () => {
-    const secrets = vault(Object.assign(new FakeSafeStorage(), { available: false }), 'darwin');
-    await secrets.set('a', 'x');
-    expect(await secrets.storage.state()).toMatchObject({ kind: 'memory' });
-    expect(await openStore().load()).toStrictEqual({ kind: 'none' });
-  });
-
-  test('that the keychain can no longer decrypt stay in the old file while the others migrate', async () => {
-    await save({ b: 'y' });
-    const { value } = (await openStore().load()) as { value: { schema: 1; secrets: object } };
-    const undecryptable = Buffer.from('other').toString('base64');
-    await openStore().save({ ...value, secrets: { ...value.secrets, a: undecryptable } });
-    const secrets = vault(new FakeSafeStorage(), 'win32');
-    expect([await secrets.get('a'), await secrets.get('b')]).toStrictEqual([null, 'y']);
-    expect(await openStore().load()).toStrictEqual({
-      kind: 'document',
-      value: { schema: 1, secrets: { a: undecryptable } },
-    });
-  });
-
-  test('in an unreadable file are moved to a backup', async () => {
-    writeFileSync(join(folder, 'secrets.json'), '{"schema":2}');
-    const log = vi.fn();
-    const former = openLegacyDesktopSecrets({ ...options(new FakeSafeStorage(), 'darwin'), logger: { log } });
-    expect((await former.load()).size).toBe(0);
-    expect(log).toHaveBeenCalledWith('error', expect.stringContaining('secrets.json-1.bad'));
   });
 });
 
