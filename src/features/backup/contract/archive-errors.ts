@@ -19,6 +19,8 @@ export const backupArchiveErrors = defineMessages('backupArchive', {
   badRecipient:
     'a recipient is neither an age public key nor a file of such keys. Specify a key that begins with age1, as age-keygen prints it',
   badRecipientFile: '{file} must contain only age public keys, which begin with age1, one per line',
+  mixedRecipients:
+    'the recipients mix post-quantum and classic age keys, which would weaken the encryption. Specify only keys of one kind',
   manifestRecovered:
     "{file} is damaged, missing or outdated, so manifest.copy.json was used. A backup run repairs it. Check the archive's disk",
   manifestOutdated:

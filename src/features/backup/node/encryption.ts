@@ -16,6 +16,8 @@ export interface ArchiveEncryption {
   encrypt(content: ReadableStream<Uint8Array>): Promise<ReadableStream<Uint8Array>>;
 }
 
+const isPostQuantumRecipient = (key: string): boolean => key.startsWith('age1pq1') || key.startsWith('age1tagpq1');
+
 async function readKeyLines(file: string): Promise<string[]> {
   const text = await readTextFileLeniently(file).catch((error: unknown) => Promise.reject(toFileError(file, error)));
   return text
@@ -54,10 +56,13 @@ export async function createArchiveEncryption(
     }
     recipients.push(...keys);
   }
+  // A classic key beside a post-quantum one would weaken the files. The library refuses that only once it encrypts.
+  const isPostQuantum = recipients.some(isPostQuantumRecipient);
+  if (isPostQuantum && !recipients.every(isPostQuantumRecipient))
+    throw new UsageError('BadOptions', errors.mixedRecipients());
+
   let temporary: ArchiveEncryption['temporary'] = null;
   if (withTemporaryIdentity) {
-    // A classic key beside post-quantum recipients would weaken the files.
-    const isPostQuantum = recipients.some((key) => /^age1(?:tag)?pq1/.test(key));
     const identity = await (isPostQuantum ? age.generateHybridIdentity() : age.generateX25519Identity());
     temporary = { identity, recipient: await age.identityToRecipient(identity) };
     encrypter.addRecipient(temporary.recipient);

@@ -2,7 +2,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { generateIdentity, identityToRecipient } from 'age-encryption';
+import { generateIdentity, generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { beforeEach, expect, test } from 'vitest';
 import { parseEnsembleConnectionArguments } from '#app/connections/cli/one-ensemble-options.ts';
 import { requireDataDirForOption } from '#app/shared/cli/server-files/data-dir-arguments.ts';
@@ -83,13 +83,28 @@ test('a time well after the newest transaction has a caveat, because the source 
 });
 
 test('each run warns while the archive has files with other keys', async () => {
-  const [first, second] = await Promise.all([1, 2].map(async () => identityToRecipient(await generateIdentity())));
+  const [first, second] = await Promise.all(
+    [1, 2].map(async () => identityToRecipient(await generateX25519Identity())),
+  );
   const warnings: number[] = [];
   for (const key of [first!, first!, second!, second!]) {
     server.write(1);
     warnings.push(await backUp({ encryptTo: [key] }));
   }
   expect(warnings).toEqual([0, 0, 1, 1]);
+});
+
+test('a run refuses to mix post-quantum and classic keys, and accepts several of one kind', async () => {
+  const classic = await identityToRecipient(await generateX25519Identity());
+  const postQuantum = await identityToRecipient(await generateIdentity());
+  server.write(1);
+  await expect(backUp({ encryptTo: [classic, postQuantum] })).rejects.toMatchObject({ code: 'BadOptions' });
+  expect(await readArchiveState(folder)).toBeNull();
+
+  for (const key of [classic, postQuantum]) {
+    server.write(1);
+    await backUp({ encryptTo: [key, key] });
+  }
 });
 
 test('a server with epoch files is standalone only if both its zoo.cfg and a missing myid show that', async () => {

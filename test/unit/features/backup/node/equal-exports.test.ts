@@ -1,6 +1,6 @@
 /** Tests that an export which equals the previous one is dropped, and that this loses nothing. */
 
-import { generateIdentity, identityToRecipient } from 'age-encryption';
+import { generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { MS_PER_DAY } from '#core/base/units.ts';
 import type { CaptureTarget, ExportSummary } from '#features/backup/core/source.ts';
@@ -49,7 +49,7 @@ test('an equal export is stored if the previous one is damaged', async () => {
 });
 
 test('an equal export is stored only if the encryption key has changed', async () => {
-  const createKey = async () => ({ encryptTo: [await identityToRecipient(await generateIdentity())] });
+  const createKey = async () => ({ encryptTo: [await identityToRecipient(await generateX25519Identity())] });
   const key = await createKey();
   await backUp({}, key);
   expect(await backUp({}, key)).toHaveLength(1);

@@ -18,6 +18,7 @@ export const backupArchiveTranslations: BackendTranslations<typeof backupArchive
     badIdentityFile: '{file} 不是 age 私钥文件，其中必须有一行以 AGE-SECRET-KEY- 开头',
     badRecipient: '接收方既不是 age 公钥，也不是公钥文件。请指定 age-keygen 输出的以 age1 开头的公钥',
     badRecipientFile: '{file} 只能包含以 age1 开头的 age 公钥，每行一个',
+    mixedRecipients: '接收方同时包含后量子 age 公钥和传统 age 公钥，这会削弱加密。请只指定其中一种公钥',
     manifestRecovered: '{file} 已损坏、丢失或过时，已改用 manifest.copy.json。运行备份即可修复。请检查归档所在的磁盘',
     manifestOutdated:
       '{archive} 中有比清单更新的文件，因此最新的恢复点不可用。请使用该归档其他副本中最新的 manifest.json。运行备份时会将这些文件保留为 data/NUMBER.unlisted-TIME，并复制备份源中仍有的数据',
