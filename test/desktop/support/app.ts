@@ -10,6 +10,7 @@ import { retryUntilPasses } from '../../e2e/support/workbench.ts';
 import { pickFreePort } from '../../support/ports.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { requirePrerequisites } from '../../support/requirements.ts';
+import { openDevToolsTransport } from './devtools-transport.ts';
 import type { DesktopSession } from './session.ts';
 
 export const { APP_FILES, linkOrCopy, stageDesktopApp } = createRequire(import.meta.url)(
@@ -82,8 +83,8 @@ export function spawnApp(session: DesktopSession, options: DesktopLaunchOptions)
 /** Attaches to the page of an app that was started with `--remote-debugging-port`. */
 export function attachToWindow(port: number): Promise<Page> {
   return retryUntilPasses(async () => {
-    // Without noDefaults, Playwright would emulate focus and a light theme, and would intercept downloads.
-    const browser = await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { noDefaults: true });
+    // Without noDefaults, Playwright would emulate a light theme, and would intercept downloads.
+    const browser = await chromium.connectOverCDP(await openDevToolsTransport(port), { noDefaults: true });
     const page = await retryUntilPasses(() => {
       const match = browser.contexts()[0]?.pages()[0];
       if (match?.url().startsWith('app:') !== true) throw new Error('The app has not loaded its page.');
