@@ -142,3 +142,12 @@ zookeeper_home=$(node scripts/install-zookeeper.mjs)
 echo "The tests use the Apache ZooKeeper in $zookeeper_home."
 
 scripts/install-electron.sh
+
+# The distribution's default JDK may be too old. Like the tests, this prefers JAVA_HOME to PATH.
+java=$(PATH=${JAVA_HOME:+$JAVA_HOME/bin:}$PATH command -v java)
+java_version=$("$java" -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java\.specification\.version = //p')
+if [ "${java_version%%.*}" -lt 25 ]; then
+  echo "$0: $java is Java $java_version, but the tests need Java 25 or newer. Install a newer JDK, and set JAVA_HOME and PATH to it." >&2
+  # Most tests also pass on an older Java, but Hadoop does not start.
+  if [ "${1:-}" = --products ]; then exit 1; fi
+fi
