@@ -1,8 +1,7 @@
-/** The test suites. CONTRIBUTING.md says which command runs which of them. */
-import { readdirSync, readFileSync } from 'node:fs';
+/** The test suites. test/README.md says which command runs which of them. */
 import { availableParallelism } from 'node:os';
-import { join, sep } from 'node:path';
 import vue from '@vitejs/plugin-vue';
+import { normalizePath } from 'vite';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { patchJsYaml } from './scripts/lib/patch-js-yaml.mjs';
 import { addToolsToPath } from './scripts/testing/tools.mjs';
@@ -18,36 +17,10 @@ const seconds = (count: number): number => count * 1000;
 const isSoakRun = process.env['ZOOSCOPE_SOAK'] === '1';
 const soakFiles = isSoakRun ? [] : ['**/*.soak.test.ts'];
 
-const UNIT_FOLDERS = ['test/unit', 'test/tooling', 'test/contract', 'test/sim'];
-const unitFiles = UNIT_FOLDERS.flatMap((folder) =>
-  readdirSync(join(import.meta.dirname, folder), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.test.ts'))
-    .map((file) => `${folder}/${file.replaceAll(sep, '/')}`),
-);
-const findUnitFiles = (pattern: RegExp): string[] =>
-  unitFiles.filter((file) => pattern.test(readFileSync(join(import.meta.dirname, file), 'utf8')));
-
-/** Unit tests share processes, so that each module is loaded once. A file that uses one of these gets its own. */
-const isolatedUnitFiles = findUnitFiles(/\bvi\.(mock|doMock|resetModules)\b|memoryUsage/);
-/** `npm test` runs a sample of these files' seeds and cases, and `extended` runs all. See test/support/soak.ts. */
-const sampledFiles = findUnitFiles(/SoakRun\(\{\s+sample:|\bisSampleRun\b/);
-
-/** These need only Node, but take too long for `npm test`: long simulations, and the tests of the project's scripts. */
-const extendedFiles = [
-  'test/sim/**/planted*.test.ts',
-  'test/sim/{recipes,week,undo,undo-facts,undo-histories,undo-histories-mixed,review-model,consistent-export}.test.ts',
-  'test/sim/stored-history.test.ts',
-  'test/sim/distant/*.test.ts',
-  'test/sim/quorum/{ensemble,first-start,rolling-restart,stop-gate}.test.ts',
-  'test/sim/subscriptions/{edge-cases,random,reports,report-budget,read-policy}.test.ts',
-  'test/unit/app/shared/view/third-language.test.ts',
-  'test/unit/core/transfer/{change-archive,create-batcher,engine-faults}.test.ts',
-  'test/unit/core/values/memory.test.ts',
-  'test/unit/features/log-analysis/real-failures.test.ts',
-  'test/unit/features/backup/{archive-store,node/archive-damage}.test.ts',
-  'test/unit/server/server/mutation.test.ts',
-  'test/tooling/{check-*,global-setup,pass-cache,release-*,reporter}.test.ts',
-];
+/** Most files share processes, so that each module is loaded once. These mock modules or measure memory. */
+const ISOLATED_FILES = 'test/**/*.isolated{,.soak}.test.ts';
+/** These need only Node, but take too long for `npm test`. */
+const SLOW_FILES = 'test/**/*.slow.test.ts';
 
 /** These depend on the cryptography library, so they run a second time in Electron, which has BoringSSL. */
 const electronRuntimeFiles = [
@@ -74,12 +47,21 @@ const unitOptions = {
   setupFiles: unitSetup,
   unstubEnvs: true,
 };
-const sampleOptions = { ...unitOptions, env: { ZOOSCOPE_SAMPLE: '1' } };
 /** Simulations run on simulated time, so this limit only ends one that hangs. */
 const simOptions = { ...unitOptions, testTimeout: seconds(3_600), hookTimeout: seconds(3_600) };
 /** A larger young generation makes these allocation-heavy tests spend less time in garbage collection. */
 const garbageCollectorFlags = ['--max-semi-space-size=64', '--single-threaded-gc'];
-const sharedProcess = { isolate: false, execArgv: garbageCollectorFlags };
+/**
+ * Node loads the source outside the UI itself, which takes half the time. Vite must still load it to measure its
+ * coverage, or to watch it for changes.
+ */
+const isPlainRun = process.argv.includes('run') && !process.argv.includes('--coverage');
+const sourceOutsideUi = new RegExp(`^${RegExp.escape(normalizePath(import.meta.dirname))}/src/(?!.*/(view|renderer)/)`, 'i');
+const sharedProcess = {
+  isolate: false,
+  execArgv: garbageCollectorFlags,
+  server: { deps: { external: isPlainRun ? [sourceOutsideUi] : [] } },
+};
 const apacheSetup = 'test/support/apache-setup.ts';
 const systemSetup = ['test/support/build-app.ts', apacheSetup];
 
@@ -117,23 +99,25 @@ export default defineConfig({
       reportOnFailure: true,
     },
     projects: [
-      defineSuite(
-        'unit',
-        UNIT_FOLDERS.map((folder) => `${folder}/**/*.test.ts`),
-        { ...sampleOptions, ...sharedProcess, exclude: [...isolatedUnitFiles, ...extendedFiles] },
-      ),
-      defineSuite('unit-isolated', isolatedUnitFiles, { ...sampleOptions, exclude: extendedFiles }),
+      defineSuite('unit', ['test/{unit,contract,tooling}/**/*.test.ts'], {
+        ...unitOptions,
+        ...sharedProcess,
+        exclude: [ISOLATED_FILES, SLOW_FILES],
+      }),
       defineSuite('component', ['test/component/**/*.test.ts'], {
         ...unitOptions,
         ...sharedProcess,
         environment: 'happy-dom',
         setupFiles: [unitSetup, 'test/component/support/setup.ts'],
+        exclude: [ISOLATED_FILES],
       }),
-      defineSuite('extended', [...extendedFiles, ...(isSoakRun ? [] : sampledFiles)], {
+      defineSuite('isolated', [ISOLATED_FILES], { ...simOptions, execArgv: garbageCollectorFlags }),
+      defineSuite('extended', ['test/sim/**/*.test.ts', SLOW_FILES], {
         ...simOptions,
-        execArgv: garbageCollectorFlags,
+        ...sharedProcess,
+        exclude: [ISOLATED_FILES],
       }),
-      defineSuite('smoke', ['test/smoke/*.test.ts'], unitOptions),
+      defineSuite('smoke', ['test/smoke/*.test.ts'], { ...unitOptions, ...sharedProcess }),
       defineSuite('interop', ['test/interop/**/*.test.ts'], {
         ...sharedProcess,
         globalSetup: systemSetup,
@@ -144,8 +128,7 @@ export default defineConfig({
       defineSuite('electron-runtime', ['test/electron-runtime/*.test.ts', ...(electron ? electronRuntimeFiles : [])], {
         ...(electron ? { pool: createElectronPool(electron.executable) } : {}),
         isolate: false,
-        // A mock has no effect on a module that an earlier file has loaded into the shared process.
-        exclude: isolatedUnitFiles,
+        exclude: [ISOLATED_FILES],
         globalSetup: systemSetup,
         testTimeout: seconds(240),
         hookTimeout: seconds(300),

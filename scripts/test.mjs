@@ -1,5 +1,5 @@
 /**
- * Runs `npm test` and the `test:…`, `verify` and `coverage` scripts. CONTRIBUTING.md describes them.
+ * Runs `npm test` and the `test:…`, `verify` and `coverage` scripts. test/README.md describes them.
  * The last line is always `tests: N passed, N failed, N skipped`, and the exit code is 0 only if nothing failed.
  */
 import { spawnSync } from 'node:child_process';
@@ -29,38 +29,36 @@ async function runStage(name, command, options) {
   return succeeded;
 }
 
-/** @param {string} name @param {string[]} suites @param {{ flags?: string[], files?: string[] }} [options] */
-async function runSuites(name, suites, { flags = [], files = [] } = {}) {
+/**
+ * @param {string} name
+ * @param {string[]} suites
+ * @param {{ flags?: string[], files?: string[], env?: Record<string, string> }} [options]
+ */
+async function runSuites(name, suites, { flags = [], files = [], env = {} } = {}) {
   const projects = suites.map((suite) => `--project=${suite}`);
-  const run = await timeStage(name, () => runVitest(name, [...projects, ...flags, ...files]));
+  const run = await timeStage(name, () => runVitest(name, [...projects, ...flags, ...files], env));
   results.run.files.push(...run.files);
   results.run.errors.push(...run.errors);
-  return run;
 }
 
-/** @typedef {import('./testing/levels.mjs').FileSelector} FileSelector */
+/** @typedef {import('./testing/levels.ts').FileSelector} FileSelector */
 /** @typedef {(name: string, suite: string, flags: string[]) => Promise<void>} SuiteRunner */
 
 /**
- * Builds the app, and determines which files of the suites have already passed with their current inputs.
+ * Selects files of the suites, and builds the app.
  * @param {string[]} suites
  * @param {FileSelector} isSelected
- * @returns {Promise<SuiteRunner | null>} A function that runs the other files of a suite, or null if the build failed.
+ * @returns {Promise<SuiteRunner | null>} A function that runs the selected files, or null if the build failed.
  */
 async function prepareSuites(suites, isSelected) {
-  // This module needs the dependencies, whose absence must not prevent the summary.
-  const { openPassCache } = await import('./testing/pass-cache.mjs');
   const selected = listSuiteFiles()
     .filter(({ suite }) => suites.includes(suite))
     .filter(isSelected);
-  const cache = openPassCache(repositoryRoot, selected);
-  if (cache.disabledBy !== undefined) console.log(`${cache.disabledBy} is set, so no test file is left out.`);
-  results.leftOut = cache.unchanged;
-  const remaining = selected.filter((file) => !cache.unchanged.includes(file));
-  if (remaining.length > 0 && !(await build())) return null;
+  if (selected.length > 0 && !(await build())) return null;
+
   return async (name, suite, flags) => {
-    const files = remaining.filter((file) => file.suite === suite).map(({ path }) => path);
-    if (files.length > 0) cache.record(await runSuites(name, [suite], { flags, files }));
+    const files = selected.filter((file) => file.suite === suite).map(({ path }) => path);
+    if (files.length > 0) await runSuites(name, [suite], { flags, files });
   };
 }
 
@@ -82,13 +80,15 @@ async function retryFailedFiles() {
 
 const build = () => runStage('build', 'npm run --silent build');
 
-const UNIT_SUITES = ['unit', 'unit-isolated', 'component'];
+/** `npm test` runs a sample of the seeds and cases. See test/support/soak.ts. */
+const SAMPLE = { ZOOSCOPE_SAMPLE: '1' };
 
 /** Loading the whole UI into a further worker costs more than the component tests that it would take over. */
 const runQuickTests = () =>
   Promise.all([
-    runSuites('unit and smoke', ['unit', 'unit-isolated', 'smoke'], {
+    runSuites('unit and smoke', ['unit', 'smoke'], {
       flags: [`--maxWorkers=${Math.min(availableParallelism(), 8)}`],
+      env: SAMPLE,
     }),
     runSuites('component', ['component'], { flags: ['--maxWorkers=1'] }),
   ]);
@@ -126,10 +126,11 @@ async function runUiTests(runSuite) {
 
 /** @param {FileSelector} isSelected */
 async function runSystemTests(isSelected) {
-  const runSuite = await prepareSuites(['interop', 'e2e', 'desktop', 'electron-runtime', 'extended'], isSelected);
-  if (runSuite === null) return;
   // Either sequence may finish first, depending on the machine. It then takes the suites that are still waiting.
-  const waitingSuites = ['electron-runtime', 'extended'];
+  const waitingSuites = ['electron-runtime', 'extended', 'isolated', 'unit'];
+  const runSuite = await prepareSuites(['interop', 'e2e', 'desktop', ...waitingSuites], isSelected);
+  if (runSuite === null) return;
+
   const runWaitingSuites = async () => {
     for (let suite = waitingSuites.shift(); suite !== undefined; suite = waitingSuites.shift())
       await runSuite(suite, suite, ['--maxWorkers=2']);
@@ -139,7 +140,7 @@ async function runSystemTests(isSelected) {
 }
 
 async function runCoreLevel() {
-  const { isInCoreLevel } = await import('./testing/levels.mjs');
+  const { isInCoreLevel } = await import('./testing/levels.ts');
   await Promise.all([runStaticChecks(), runSystemTests(isInCoreLevel)]);
 }
 
@@ -149,7 +150,7 @@ async function runCoreLevel() {
  */
 async function runFullLevel(args) {
   const [shard = '1/1', ...others] = args;
-  const isInShard = (await import('./testing/levels.mjs')).parseShard(shard);
+  const isInShard = (await import('./testing/levels.ts')).parseShard(shard);
   if (isInShard === null || others.length > 0) {
     console.error('This command takes only a shard, such as 2/4. To run one file, use: npx vitest run FILE');
     process.exit(2);
@@ -192,7 +193,7 @@ const modes = {
   suite: runOneSuite,
   soak: runSoakTests,
   products: runProductTests,
-  coverage: () => runSuites('coverage', UNIT_SUITES, { flags: ['--coverage'] }),
+  coverage: () => runSuites('coverage', ['unit', 'component'], { flags: ['--coverage'], env: SAMPLE }),
 };
 
 const [mode = 'quick', ...args] = process.argv.slice(2);

@@ -37,6 +37,8 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+      # Many of these test how files and processes behave on each system.
+      - run: npx vitest run --project isolated test/unit
 
   all:
     strategy:
@@ -54,11 +56,6 @@ jobs:
           node-version: 26
           cache: npm
       - uses: ./.github/actions/prepare-linux
-      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
-        with:
-          path: ~/.cache/zooscope-tools/passed-tests
-          key: passed-tests-${{ matrix.shard }}-${{ github.run_id }}
-          restore-keys: passed-tests-${{ matrix.shard }}-
       - run: scripts/install-prerequisites.sh
       - run: npm run test:all -- ${{ matrix.shard }}/${{ strategy.job-total }}
       - name: Run the live capture tests, which are skipped without root

@@ -61,9 +61,10 @@ export async function runCommand(name, command, { lowPriority = false } = {}) {
 /**
  * @param {string} name
  * @param {readonly string[]} args The arguments for `vitest run`.
+ * @param {Record<string, string>} [env] Additional environment variables.
  * @returns {Promise<import('./summary.mjs').RunResult>}
  */
-export async function runVitest(name, args) {
+export async function runVitest(name, args, env = {}) {
   console.log(`\n--- ${name}`);
   const reportFile = prepareOutputFile(`${name}.json`);
   const reporters = ['--reporter=default', '--reporter=./scripts/testing/reporter.mjs'];
@@ -71,7 +72,7 @@ export async function runVitest(name, args) {
     [process.execPath, LARGER_YOUNG_GENERATION, '--single-threaded-gc', vitestScript, 'run', ...reporters, ...args],
     {
       stdio: ['ignore', 'inherit', 'inherit'],
-      env: { ...process.env, ZOOSCOPE_TEST_REPORT: reportFile },
+      env: { ...process.env, ...env, ZOOSCOPE_TEST_REPORT: reportFile },
     },
   );
   const succeeded = await waitForExit(child);

@@ -84,7 +84,7 @@ export class ReleaseRun {
     const log = openSync(this.getFile(part, 'log'), 'w');
     const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !TEST_SETTING.test(name)));
     // With CI=true, a missing prerequisite is a failure.
-    const env = { ...inherited, CI: 'true', NO_COLOR: '1', ZOOSCOPE_NO_TEST_CACHE: '1', ...part.env };
+    const env = { ...inherited, CI: 'true', NO_COLOR: '1', ...part.env };
     const { status } = spawnSync(process.execPath, part.args, { cwd: this.#root, env, stdio: ['ignore', log, log] });
     closeSync(log);
     if (part.rewrites !== undefined) {

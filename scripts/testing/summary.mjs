@@ -121,14 +121,13 @@ function formatFailedFile(file) {
  * @param {ReturnType<typeof listFailures>} results.flaky
  * @param {ReadonlyMap<string, number>} results.stageMs
  * @param {readonly string[]} results.failedStages The checks and builds that failed. Each counts as one failure.
- * @param {readonly SuiteFile[]} [results.leftOut] The files that have passed before. They are in none of the counts.
  * @param {boolean} [results.expectsTests] False for a run of only the static checks.
  * @returns {{ text: string, passed: boolean }}
  */
-export function summarizeTestRun({ run, flaky, stageMs, failedStages, leftOut = [], expectsTests = true }) {
+export function summarizeTestRun({ run, flaky, stageMs, failedStages, expectsTests = true }) {
   const count = countTests(run.files);
   const errors = [...run.errors];
-  if (expectsTests && count.passed + count.failed + errors.length + failedStages.length + leftOut.length === 0)
+  if (expectsTests && count.passed + count.failed + errors.length + failedStages.length === 0)
     errors.push('No test was run.');
   const failures = [
     ...failedStages.map((name) => ({ name, errors: [`The output is above, under "--- ${name}".`] })),
@@ -137,7 +136,6 @@ export function summarizeTestRun({ run, flaky, stageMs, failedStages, leftOut = 
   ];
   const unlisted = failures.length - MAX_LISTED_FAILURES;
   const lines = [
-    ...leftOut.map(({ suite, path }) => `unchanged, not run: ${path} (${suite})`),
     ...formatTimings(run.files, stageMs),
     ...formatDetails('first attempt failed', flaky),
     ...formatDetails('failed', failures),
@@ -145,7 +143,6 @@ export function summarizeTestRun({ run, flaky, stageMs, failedStages, leftOut = 
     '',
     ...run.files.flatMap(formatFailedFile),
     ...flaky.map(({ name }) => `flaky (passed on retry): ${name}`),
-    ...(leftOut.length > 0 ? [`files left out, because they have passed with the same inputs: ${leftOut.length}`] : []),
     `tests: ${formatCount({ ...count, failed: failures.length })}`,
   ];
   return { text: lines.join('\n'), passed: failures.length === 0 };

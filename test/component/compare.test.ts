@@ -1,12 +1,13 @@
 import { DOMWrapper } from '@vue/test-utils';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { h } from 'vue';
 import CompareView from '#app/compare/view/CompareView.vue';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { click, findControl, waitFor, waitForText } from './support/controls.ts';
+import { stubComponents } from './support/stubs.ts';
 import { openWindow } from './support/window.ts';
 
-vi.mock('#app/jobs/view/JobItemDiff.vue', () => ({ __esModule: true, default: () => h('p') }));
+stubComponents({ JobItemDiff: { inheritAttrs: false, render: () => h('p') } });
 
 const NAMES = ['job-3', 'job-20', 'job-100'];
 

@@ -27,6 +27,7 @@ import { mount } from '../unit/app/shared/view/connected-stores.ts';
 import { createApiError, toUtf8Bytes } from '../unit/app/shared/view/fake-api.ts';
 import { click, fill, isDisabled, waitFor, waitForText } from './support/controls.ts';
 import { openFormatWindow, seal, unseal } from './support/custom-format.ts';
+import { stubComponents } from './support/stubs.ts';
 
 interface EditorProps {
   readonly modelValue: string;
@@ -34,10 +35,8 @@ interface EditorProps {
   readonly document?: EditorDocument | null;
 }
 
-vi.mock('#app/values/view/merge-in-worker.ts', () => import('../support/merge-without-worker.ts'));
-vi.mock('#app/values/view/editor/MonacoEditor.vue', () => ({
-  __esModule: true,
-  default: {
+stubComponents({
+  MonacoEditor: {
     inheritAttrs: false,
     props: ['modelValue', 'readOnly', 'document'],
     methods: { flush: () => undefined },
@@ -48,15 +47,12 @@ vi.mock('#app/values/view/editor/MonacoEditor.vue', () => ({
       return h('textarea', { 'aria-label': 'Editor', ...state, onInput });
     },
   },
-}));
-vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
-  __esModule: true,
-  default: {
+  MonacoDiff: {
     inheritAttrs: false,
     props: ['original', 'modified'],
     render: ({ original, modified }: Record<string, string>) => h('p', `${original} => ${modified}`),
   },
-}));
+});
 
 const getEditor = () => document.querySelector('textarea[aria-label=Editor]') as HTMLTextAreaElement;
 const waitForEditor = (value: string, readOnly = false) =>

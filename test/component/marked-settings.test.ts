@@ -1,9 +1,10 @@
 /** Tries each way of selecting against each syntax. No marked setting may change without a tick on its own row. */
 
 import { DOMWrapper } from '@vue/test-utils';
-import { describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
+import { VIRTUAL_ROW_PX } from '#app/shared/view/components/patterns/table-rows.ts';
 import { startTransfer } from '#app/tree/view/stores/paste.ts';
 import { click, fill, waitFor, waitForText } from './support/controls.ts';
 import {
@@ -20,16 +21,16 @@ import {
   waitForPlan,
   type Znodes,
 } from './support/differences.ts';
+import { stubComponents } from './support/stubs.ts';
 
-vi.mock('#app/jobs/view/JobItemDiff.vue', () => ({
-  __esModule: true,
-  default: (props: { labelB?: string }) => props.labelB,
-}));
+stubComponents({
+  JobItemDiff: { inheritAttrs: false, props: ['labelB'], render: ({ labelB }: { labelB?: string }) => labelB },
+});
+
 // happy-dom has no layout, so a list would render only its first rows.
-vi.mock('#app/shared/view/components/patterns/table-rows.ts', async (importOriginal) => ({
-  ...(await importOriginal<object>()),
-  VIRTUAL_ROW_PX: { normal: 1, dense: 1 },
-}));
+const USUAL_ROW_PX = { ...VIRTUAL_ROW_PX };
+beforeAll(() => void Object.assign(VIRTUAL_ROW_PX, { normal: 1, dense: 1 }));
+afterAll(() => void Object.assign(VIRTUAL_ROW_PX, USUAL_ROW_PX));
 
 const both = (toValue: (host: string, pool: number) => string) => [toValue('STAGING', 2), toValue('PROD', 1)] as const;
 

@@ -1,7 +1,7 @@
 /** Tests what a conflict says about its merge. */
 
 import { flushPromises } from '@vue/test-utils';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { h, shallowRef } from 'vue';
 import MergeOffer from '#app/explorer/view/dialogs/MergeOffer.vue';
 import { mapSides, type Sides } from '#app/values/core/merge/conflict.ts';
@@ -9,8 +9,6 @@ import type { MergedValue } from '#app/values/view/merge-values.ts';
 import { toUtf8Bytes } from '../unit/app/shared/view/fake-api.ts';
 import { click, findControl, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
-
-vi.mock('#app/values/view/merge-in-worker.ts', () => import('../support/merge-without-worker.ts'));
 
 async function openOffer(texts: Sides<string>, isSecret = false) {
   const sides = shallowRef(mapSides(texts, toUtf8Bytes));

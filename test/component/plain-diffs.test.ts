@@ -9,9 +9,10 @@ import { OPEN_ACL, READ_ACL } from '#core/model/acl.ts';
 import { useLensesStore } from '#features/lenses/view/store.ts';
 import ValueDiff from '#app/watches/view/ValueDiff.vue';
 import { createNodeReadResult, toUtf8Bytes } from '../unit/app/shared/view/fake-api.ts';
+import { stubComponents } from './support/stubs.ts';
 import { openWindow } from './support/window.ts';
 
-vi.mock('#app/values/view/DiffFrame.vue', () => ({ default: () => null }));
+stubComponents({ DiffFrame: { inheritAttrs: false, render: () => null } });
 
 const BEFORE = 'port = 80';
 const AFTER = 'port = 80  ';

@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { h } from 'vue';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { historyMessages } from '#app/history/view/i18n/en/history.ts';
@@ -10,12 +10,16 @@ import { decodeUtf8 } from '#core/base/utf8.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
 import DeletionPreviewPane from '#features/transfer/view/DeletionPreviewPane.vue';
 import { click, isDisabled, selectOption, waitFor, waitForText } from './support/controls.ts';
+import { stubComponents } from './support/stubs.ts';
 import { openWindow } from './support/window.ts';
 
-vi.mock('#app/jobs/view/NodeDiff.vue', () => ({
-  __esModule: true,
-  default: (props: { b: unknown }) => h('p', props.b === null ? 'deleted afterwards' : 'exists afterwards'),
-}));
+stubComponents({
+  NodeDiff: {
+    inheritAttrs: false,
+    props: ['b'],
+    render: ({ b }: { b: unknown }) => h('p', b === null ? 'deleted afterwards' : 'exists afterwards'),
+  },
+});
 
 test("a toast's Undo of a rename shows the preview if a child has changed since", async () => {
   const { harness, connectionId, create, show } = await openWindow();

@@ -7,8 +7,7 @@
 export const isSoakTestRun = process.env['ZOOSCOPE_SOAK'] === '1';
 
 /**
- * Whether this is `npm test`. A file that reads this, or that passes a `sample` below, runs again in `extended`.
- * Register a slow test with `if (!isSampleRun)`.
+ * Whether this is `npm test`. The full level repeats the unit tests without it.
  */
 export const isSampleRun = !isSoakTestRun && process.env['ZOOSCOPE_SAMPLE'] === '1';
 

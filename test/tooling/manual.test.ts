@@ -106,11 +106,13 @@ test('every option in an inline command or synopsis exists for that command', ()
   const synopses = MANUAL_CODE_BLOCKS.filter(({ language }) => language === 'synopsis').flatMap(({ text }) =>
     text.split('\n'),
   );
+  const helpBySubcommand = new Map<string, string>();
   for (const line of [...MANUAL_PAGES.flatMap(listCodeSpans), ...synopses]) {
     // `zooscope server` parses its own arguments, so it is excluded.
     const subcommand = /^zooscope (?!server)((?:connections|formats) \w+|\w+(:\d+)?)/.exec(line)?.[1];
     if (subcommand === undefined) continue;
-    const known = getParserOutput([...subcommand.split(' '), '--help']).out.match(/--[\w-]+/g);
+    const readHelp = () => getParserOutput([...subcommand.split(' '), '--help']).out;
+    const known = helpBySubcommand.getOrInsertComputed(subcommand, readHelp).match(/--[\w-]+/g);
     expect.soft(known, line).toEqual(expect.arrayContaining(['--help', ...(line.match(/--[\w-]+/g) ?? [])]));
   }
 });

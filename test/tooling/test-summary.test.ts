@@ -15,7 +15,6 @@ interface Summary {
     results: Merged & {
       stageMs: Map<string, number>;
       failedStages: string[];
-      leftOut?: object[];
       expectsTests?: boolean;
     },
   ): {
@@ -41,17 +40,9 @@ function summarizeRun({ run, flaky = [] }: { run: Run; flaky?: object[] }, faile
   return { lines, passed, flaky: lines.filter((line) => line.startsWith('flaky')), last: lines.at(-1) };
 }
 
-test('a file that was left out is listed, and is in none of the counts', () => {
-  const run = createRun(createFileResult('ran', { one: 'passed' }));
-  const leftOut = [{ suite: 'interop', path: 'cached' }];
-  expect(summarizeTestRun({ run, flaky: [], stageMs: new Map(), failedStages: [], leftOut }).text).toMatch(
-    /^unchanged, not run: cached \(interop\)\n.*same inputs: 1\ntests: 1 passed, 0 failed, 0 skipped$/s,
-  );
-});
-
 describe('retries', () => {
   test('only failed server and browser files are retried', () => {
-    const suites = ['unit', 'unit-isolated', 'extended', 'smoke', 'interop', 'e2e'];
+    const suites = ['unit', 'isolated', 'extended', 'smoke', 'interop', 'e2e'];
     const files = suites.map((suite) => createFileResult(suite, { one: 'failed' }, { suite }));
     expect(selectFilesToRetry(createRun(...files, createFileResult('fine', { one: 'passed' })))).toEqual([
       'interop',

@@ -6,7 +6,8 @@ import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { runVitestUnderWine } from '../../support/wine-vitest.ts';
 import { startWine } from '../../support/wine.ts';
 
-const FILES = ['test/unit/platform/', 'test/unit/features/local-ensemble/node/ensemble-directory.test.ts'];
+const SUITES = ['--project=unit', '--project=isolated'];
+const FILES = ['test/unit/platform/', 'test/unit/features/local-ensemble/node/ensemble-directory.isolated.test.ts'];
 
 /** The titles of the tests that only real Windows can pass. */
 const BEYOND_WINE = [
@@ -30,7 +31,7 @@ describeWithPrerequisites(['wine', 'registry'], 'the unit tests of the platform'
     const wine = await startWine();
     onTestFinished(() => wine.stop());
     const titles = `--testNamePattern=^(?!.*(${BEYOND_WINE.join('|')}))`;
-    const { code, output, report } = await runVitestUnderWine(wine, ['--project=unit*', titles, ...FILES]);
+    const { code, output, report } = await runVitestUnderWine(wine, [...SUITES, titles, ...FILES]);
     expect(code, output).toBe(0);
     expect(report.numPassedTests).toBeGreaterThan(report.numTotalTests / 2);
   }, 1_200_000);

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { lexer, walkTokens, type MarkedToken } from 'marked';
+import { lexer, walkTokens, type MarkedToken, type Token } from 'marked';
 
 /** The rehearsal of the release checklist sets the variable, to check the pages of its clone. */
 export const REPOSITORY_ROOT = process.env['ZOOSCOPE_CHECKED_ROOT'] ?? join(import.meta.dirname, '../../..');
@@ -17,13 +17,16 @@ export const MANUAL_PAGES = [
     .map((name) => `docs/${name.replaceAll(sep, '/')}`),
 ];
 
+const tokensByPage = new Map<string, Token[]>();
+
 /** Returns all tokens of these types in a page, including those inside lists and tables. */
 export function readMarkdownTokens<Type extends MarkedToken['type']>(
   page: string,
   ...types: Type[]
 ): Extract<MarkedToken, { type: Type }>[] {
   const found: Extract<MarkedToken, { type: Type }>[] = [];
-  void walkTokens(lexer(readFileSync(join(REPOSITORY_ROOT, page), 'utf8')), (token) => {
+  const tokens = tokensByPage.getOrInsertComputed(page, () => lexer(readFileSync(join(REPOSITORY_ROOT, page), 'utf8')));
+  void walkTokens(tokens, (token) => {
     if (types.includes(token.type as Type)) found.push(token as Extract<MarkedToken, { type: Type }>);
   });
   return found;

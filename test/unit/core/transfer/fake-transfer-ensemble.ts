@@ -154,6 +154,25 @@ export class FakeTransferEnsemble {
     this.#updateParent(path, (parent) => parent.children.delete(getZnodeName(path)));
   }
 
+  /** Puts these znodes back as they were. `undefined` stands for one that did not exist. */
+  restore(saved: ReadonlyMap<string, FakeZnode | undefined>): void {
+    for (const [path, node] of saved) {
+      if (node === undefined) this.nodes.delete(path);
+      else this.nodes.set(path, node);
+    }
+
+    for (const [path, node] of saved) {
+      const siblings = this.nodes.get(getParentPath(path) ?? '')?.children;
+      if (node === undefined) siblings?.delete(getZnodeName(path));
+      else siblings?.add(getZnodeName(path));
+    }
+  }
+
+  countDescendants(path: string): number {
+    const names = this.nodes.get(path)?.children.values();
+    return names?.reduce((count, name) => count + 1 + this.countDescendants(joinPath(path, name)), 0) ?? -1;
+  }
+
   node(path: string): FakeZnode {
     const node = this.nodes.get(path);
     if (node === undefined) throw new KeeperError(ErrorCode.NoNode, path);
@@ -308,7 +327,8 @@ export class FakeZooKeeperClientForTransfers implements ZooKeeper {
       const save = (path: string): void => {
         for (const each of [this.#toServerPath(path), getParentPath(this.#toServerPath(path)) as string]) {
           const node = keeper.nodes.get(each);
-          if (!saved.has(each)) saved.set(each, node && { ...node, children: new Set(node.children) });
+          // The copy shares the set of children, because copying it for each multi would take quadratic time.
+          if (!saved.has(each)) saved.set(each, node && { ...node });
         }
       };
       try {
@@ -320,10 +340,7 @@ export class FakeZooKeeperClientForTransfers implements ZooKeeper {
           }),
         };
       } catch (error) {
-        for (const [path, node] of saved) {
-          if (node === undefined) keeper.nodes.delete(path);
-          else keeper.nodes.set(path, node);
-        }
+        keeper.restore(saved);
         throw error;
       }
     });
@@ -494,7 +511,7 @@ export class FakeZooKeeperClientForTransfers implements ZooKeeper {
 
   getAllChildrenNumber(path: string): Promise<number> {
     return this.#enqueue('getAllChildrenNumber', path, () => ({
-      count: this.keeper.dump(this.#toServerPath(path)).size - 1,
+      count: this.keeper.countDescendants(this.#toServerPath(path)),
     })).then(({ count }) => count);
   }
 

@@ -1,4 +1,4 @@
-/** The cause rules, on short logs that are written after Apache's sources. `real-failures.test.ts` has real logs. */
+/** The cause rules, on short logs that are written after Apache's sources. `real-failures.slow.test.ts` has real logs. */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

@@ -1,5 +1,7 @@
 /** The comparison of a snapshot with the live znodes, as Changes since shows it. */
+// @vitest-environment happy-dom
 
+import './support/setup.ts';
 import { expect, test, vi } from 'vitest';
 import { h } from 'vue';
 import ChangesComparison from '#app/compare/view/changes/ChangesComparison.vue';

@@ -47,7 +47,7 @@ test('every suite outside npm test has a part', () => {
   const config = readFileSync(join(import.meta.dirname, '../../vitest.config.ts'), 'utf8');
   const suites = [...config.matchAll(/defineSuite\(\s*'([^']+)'/g)].map(([, name = '']) => name);
   const args = listReleaseParts().flatMap((part) => part.args);
-  expect(suites.filter((suite) => !args.includes(suite))).toEqual(['unit', 'unit-isolated', 'component', 'smoke']);
+  expect(suites.filter((suite) => !args.includes(suite))).toEqual(['component', 'smoke']);
 });
 
 test('the comparison is a part, and its job has the whole history', () => {

@@ -1,5 +1,7 @@
 /** Checks that a review repeats no work for each of its rows. */
+// @vitest-environment happy-dom
 
+import './support/setup.ts';
 import { DOMWrapper } from '@vue/test-utils';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
