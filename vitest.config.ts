@@ -19,8 +19,6 @@ const soakFiles = isSoakRun ? [] : ['**/*.soak.test.ts'];
 
 /** Most files share processes, so that each module is loaded once. These mock modules or measure memory. */
 const ISOLATED_FILES = 'test/**/*.isolated{,.soak}.test.ts';
-/** These need only Node, but take too long for `npm test`. */
-const SLOW_FILES = 'test/**/*.slow.test.ts';
 
 /** These depend on the cryptography library, so they run a second time in Electron, which has BoringSSL. */
 const electronRuntimeFiles = [
@@ -56,7 +54,10 @@ const garbageCollectorFlags = ['--max-semi-space-size=64', '--single-threaded-gc
  * coverage, or to watch it for changes.
  */
 const isPlainRun = process.argv.includes('run') && !process.argv.includes('--coverage');
-const sourceOutsideUi = new RegExp(`^${RegExp.escape(normalizePath(import.meta.dirname))}/src/(?!.*/(view|renderer)/)`, 'i');
+const sourceOutsideUi = new RegExp(
+  `^${RegExp.escape(normalizePath(import.meta.dirname))}/src/(?!.*/(view|renderer)/)`,
+  'i',
+);
 const sharedProcess = {
   isolate: false,
   execArgv: garbageCollectorFlags,
@@ -79,6 +80,7 @@ export default defineConfig({
   test: {
     // The suites inherit this setting, and it would then override the command line.
     ...(process.argv.some((argument) => argument.startsWith('--maxWorkers')) ? {} : { maxWorkers: defaultWorkerCount }),
+    tags: [{ name: 'slow', description: 'A unit or component test that the core level runs instead of `npm test`.' }],
     // Each run, and each stage of `npm run test:all`, would otherwise transform the same source files again.
     fsModuleCache: true,
     // This also ends a polled function that is still running, so it leaves room for a command on a busy machine.
@@ -102,7 +104,7 @@ export default defineConfig({
       defineSuite('unit', ['test/{unit,contract,tooling}/**/*.test.ts'], {
         ...unitOptions,
         ...sharedProcess,
-        exclude: [ISOLATED_FILES, SLOW_FILES],
+        exclude: [ISOLATED_FILES],
       }),
       defineSuite('component', ['test/component/**/*.test.ts'], {
         ...unitOptions,
@@ -112,7 +114,7 @@ export default defineConfig({
         exclude: [ISOLATED_FILES],
       }),
       defineSuite('isolated', [ISOLATED_FILES], { ...simOptions, execArgv: garbageCollectorFlags }),
-      defineSuite('extended', ['test/sim/**/*.test.ts', SLOW_FILES], {
+      defineSuite('sim', ['test/sim/**/*.test.ts'], {
         ...simOptions,
         ...sharedProcess,
         exclude: [ISOLATED_FILES],

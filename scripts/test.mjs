@@ -11,6 +11,11 @@ import { mergeRetryResults, RETRIABLE_SUITES, selectFilesToRetry, summarizeTestR
 import { findSoakFiles, listSuiteFiles } from './testing/test-files.mjs';
 import { addToolsToPath } from './testing/tools.mjs';
 
+/** The tests of these suites that have the tag `slow` belong to the levels, and the others to `npm test`. */
+const SUITES_WITH_SLOW_TESTS = ['unit', 'component'];
+const ONLY_SLOW_TESTS = '--tags-filter=slow';
+const WITHOUT_SLOW_TESTS = '--tags-filter=!slow';
+
 /** @type {Parameters<typeof summarizeTestRun>[0] & { stageMs: Map<string, number>, failedStages: string[] }} */
 const results = { run: { files: [], errors: [] }, flaky: [], stageMs: new Map(), failedStages: [] };
 
@@ -29,14 +34,10 @@ async function runStage(name, command, options) {
   return succeeded;
 }
 
-/**
- * @param {string} name
- * @param {string[]} suites
- * @param {{ flags?: string[], files?: string[], env?: Record<string, string> }} [options]
- */
-async function runSuites(name, suites, { flags = [], files = [], env = {} } = {}) {
+/** @param {string} name @param {string[]} suites @param {{ flags?: string[], files?: string[] }} [options] */
+async function runSuites(name, suites, { flags = [], files = [] } = {}) {
   const projects = suites.map((suite) => `--project=${suite}`);
-  const run = await timeStage(name, () => runVitest(name, [...projects, ...flags, ...files], env));
+  const run = await timeStage(name, () => runVitest(name, [...projects, ...flags, ...files]));
   results.run.files.push(...run.files);
   results.run.errors.push(...run.errors);
 }
@@ -58,7 +59,8 @@ async function prepareSuites(suites, isSelected) {
 
   return async (name, suite, flags) => {
     const files = selected.filter((file) => file.suite === suite).map(({ path }) => path);
-    if (files.length > 0) await runSuites(name, [suite], { flags, files });
+    const tagFlags = SUITES_WITH_SLOW_TESTS.includes(suite) ? [ONLY_SLOW_TESTS] : [];
+    if (files.length > 0) await runSuites(name, [suite], { flags: [...flags, ...tagFlags], files });
   };
 }
 
@@ -80,17 +82,13 @@ async function retryFailedFiles() {
 
 const build = () => runStage('build', 'npm run --silent build');
 
-/** `npm test` runs a sample of the seeds and cases. See test/support/soak.ts. */
-const SAMPLE = { ZOOSCOPE_SAMPLE: '1' };
-
 /** Loading the whole UI into a further worker costs more than the component tests that it would take over. */
 const runQuickTests = () =>
   Promise.all([
     runSuites('unit and smoke', ['unit', 'smoke'], {
-      flags: [`--maxWorkers=${Math.min(availableParallelism(), 8)}`],
-      env: SAMPLE,
+      flags: [`--maxWorkers=${Math.min(availableParallelism(), 8)}`, WITHOUT_SLOW_TESTS],
     }),
-    runSuites('component', ['component'], { flags: ['--maxWorkers=1'] }),
+    runSuites('component', ['component'], { flags: ['--maxWorkers=1', WITHOUT_SLOW_TESTS] }),
   ]);
 
 /** @param {string[]} scripts */
@@ -127,7 +125,7 @@ async function runUiTests(runSuite) {
 /** @param {FileSelector} isSelected */
 async function runSystemTests(isSelected) {
   // Either sequence may finish first, depending on the machine. It then takes the suites that are still waiting.
-  const waitingSuites = ['electron-runtime', 'extended', 'isolated', 'unit'];
+  const waitingSuites = ['electron-runtime', 'sim', 'isolated', ...SUITES_WITH_SLOW_TESTS];
   const runSuite = await prepareSuites(['interop', 'e2e', 'desktop', ...waitingSuites], isSelected);
   if (runSuite === null) return;
 
@@ -193,7 +191,7 @@ const modes = {
   suite: runOneSuite,
   soak: runSoakTests,
   products: runProductTests,
-  coverage: () => runSuites('coverage', ['unit', 'component'], { flags: ['--coverage'], env: SAMPLE }),
+  coverage: () => runSuites('coverage', SUITES_WITH_SLOW_TESTS, { flags: ['--coverage', WITHOUT_SLOW_TESTS] }),
 };
 
 const [mode = 'quick', ...args] = process.argv.slice(2);

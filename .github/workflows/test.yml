@@ -39,6 +39,7 @@ jobs:
       - run: npm test
       # Many of these test how files and processes behave on each system.
       - run: npx vitest run --project isolated test/unit
+      - run: npx vitest run --project unit --tags-filter slow test/unit
 
   all:
     strategy:

@@ -178,7 +178,7 @@ export const AREAS = {
       'unit/core/transfer/round-trip',
       'unit/core/transfer/counters',
       'unit/core/transfer/same-ensemble',
-      'unit/core/transfer/change-archive.slow',
+      'unit/core/transfer/change-archive',
     ],
   },
   commit: {

@@ -47,6 +47,7 @@ export default defineConfig({
   ],
   test: {
     include,
+    tags: [{ name: 'slow' }],
     isolate: false,
     server: { deps: { external: [/test-bundle/] } },
     sequence: { sequencer: ListedOrderSequencer },

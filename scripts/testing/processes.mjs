@@ -61,10 +61,9 @@ export async function runCommand(name, command, { lowPriority = false } = {}) {
 /**
  * @param {string} name
  * @param {readonly string[]} args The arguments for `vitest run`.
- * @param {Record<string, string>} [env] Additional environment variables.
  * @returns {Promise<import('./summary.mjs').RunResult>}
  */
-export async function runVitest(name, args, env = {}) {
+export async function runVitest(name, args) {
   console.log(`\n--- ${name}`);
   const reportFile = prepareOutputFile(`${name}.json`);
   const reporters = ['--reporter=default', '--reporter=./scripts/testing/reporter.mjs'];
@@ -72,7 +71,7 @@ export async function runVitest(name, args, env = {}) {
     [process.execPath, LARGER_YOUNG_GENERATION, '--single-threaded-gc', vitestScript, 'run', ...reporters, ...args],
     {
       stdio: ['ignore', 'inherit', 'inherit'],
-      env: { ...process.env, ...env, ZOOSCOPE_TEST_REPORT: reportFile },
+      env: { ...process.env, ZOOSCOPE_TEST_REPORT: reportFile },
     },
   );
   const succeeded = await waitForExit(child);

@@ -35,7 +35,7 @@ export function listReleaseParts() {
   return [
     definePart('ci/quick', 'quick'),
     definePart('ci/checks', 'checks'),
-    ...['unit', 'isolated', 'extended', 'interop', 'electron-runtime', 'e2e', 'desktop'].map((suite) =>
+    ...['unit', 'component', 'isolated', 'sim', 'interop', 'electron-runtime', 'e2e', 'desktop'].map((suite) =>
       definePart(`ci/${suite}`, 'suite', suite),
     ),
     { name: 'node/newest', args: ['scripts/testing/newest-node.mjs', 'quick'] },

@@ -25,6 +25,15 @@ const isInSkippedSuite = ({ parent }) =>
   parent.type === 'suite' && (parent.options.mode === 'skip' || isInSkippedSuite(parent));
 
 /**
+ * Vitest reports a test as skipped if `--tags-filter=TAG` or `--tags-filter=!TAG` leaves it to another command.
+ * @param {import('vitest/node').TestCase} test
+ */
+const matchesTagFilters = ({ project, tags }) =>
+  (project.config.tagsFilter ?? []).every((tag) =>
+    tag.startsWith('!') ? !tags.includes(tag.slice(1)) : tags.includes(tag),
+  );
+
+/**
  * @param {import('vitest/node').TestModule} module
  * @param {readonly ReportedError[]} unhandled
  * @returns {import('./summary.mjs').FileResult}
@@ -32,7 +41,7 @@ const isInSkippedSuite = ({ parent }) =>
 function describeFile(module, unhandled) {
   const { collectDuration, duration } = module.diagnostic();
   const hookErrors = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors());
-  const tests = [...module.children.allTests()].map((test) => {
+  const tests = [...module.children.allTests()].filter(matchesTagFilters).map((test) => {
     const { state, errors = [] } = test.result();
     const isSkipped = state === 'pending' && isInSkippedSuite(test);
     return { name: test.fullName, state: isSkipped ? 'skipped' : state, errors: errors.map(describeError) };

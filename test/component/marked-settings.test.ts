@@ -1,4 +1,5 @@
 /** Tries each way of selecting against each syntax. No marked setting may change without a tick on its own row. */
+// @module-tag slow
 
 import { DOMWrapper } from '@vue/test-utils';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

@@ -163,7 +163,7 @@ describe.each(TEST_TRANSPORTS)('$name', (kind) => {
     expect(dispatchers.commands).toStrictEqual(['echo']);
   });
 
-  test('matches each of many concurrent calls with its own reply', async () => {
+  test('matches each of many concurrent calls with its own reply', { tags: 'slow' }, async () => {
     const { call } = await openApi();
     const numbers = Array.from({ length: 200 }, (_, i) => i);
     expect(await Promise.all(numbers.map((n) => call('echo', { n })))).toStrictEqual(numbers.map((n) => ({ n })));

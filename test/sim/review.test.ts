@@ -8,7 +8,7 @@ import { encodeUtf8 } from '../../src/core/base/utf8.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { KeeperError } from '../../src/core/model/errors.ts';
 import { toAbsolutePath } from '../../src/core/model/relative-path.ts';
-import { isSampleRun, pickValueForRegularOrSoakRun } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { createProfileDraft } from '../unit/app/shared/service/service-harness.ts';
 import { OPEN_ACL_TEXT, parseAclList, RandomScenarioGenerator } from './undo/choices.ts';
 import { previewForReview } from './undo/review.ts';
@@ -209,7 +209,7 @@ test('a stopped job resumes with its selection', async () => {
 
 test('random changes before and after the preview: only selected and untouched znodes are restored', async () => {
   const seen = new Set<string>();
-  for (let seed = 1; seed <= pickValueForRegularOrSoakRun({ sample: 6, regular: 40, soak: 1_000 }); seed++) {
+  for (let seed = 1; seed <= pickValueForRegularOrSoakRun({ regular: 40, soak: 1_000 }); seed++) {
     const choices = new RandomScenarioGenerator(seed);
     const paths = ['/t/a', '/t/a/a', '/t/a/b', '/t/b', '/t/b/a', '/t/c', '/t/d', '/t/d/a'];
     const { simulation, edit, review, dump, saved } = await setUp(paths.slice(0, 6));
@@ -259,5 +259,5 @@ test('random changes before and after the preview: only selected and untouched z
       expect(isCorrect, `seed ${seed}: ${path}`).toBe(true);
     }
   }
-  if (!isSampleRun) expect(seen.size).toBe(4);
+  expect(seen.size).toBe(4);
 });

@@ -16,9 +16,7 @@ import { runStandaloneSimulation } from './world.ts';
 vi.setConfig({ testTimeout: 3_600_000 });
 
 const onlySeed = process.env['ZOOSCOPE_SEED'];
-const count = Number(
-  process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ sample: 4, regular: 12, soak: 1_500 }),
-);
+const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 12, soak: 1_500 }));
 const PARTS = 4;
 const STEPS = 400;
 

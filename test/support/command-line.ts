@@ -7,5 +7,8 @@ import { loadCommands } from '#hosts/cli/features.ts';
 
 export const CLI_SYNTAXES: readonly NamedCommandSyntax<CliCommand>[] = await loadCommands();
 
-export const parseCliArguments = (args: readonly string[], version: string, env?: EnvironmentVariables): CliCommand =>
-  parseWithSyntaxes(CLI_SYNTAXES, args, version, env);
+/** Like the program, this defines only the command that the arguments name, because defining all of them is slow. */
+export function parseCliArguments(args: readonly string[], version: string, env?: EnvironmentVariables): CliCommand {
+  const named = CLI_SYNTAXES.filter(({ names }) => names.includes(args[0] ?? 'open'));
+  return parseWithSyntaxes(named.length > 0 ? named : CLI_SYNTAXES, args, version, env);
+}

@@ -6,15 +6,9 @@
 /** Whether this is a soak run. Register a soak-only test with `if (isSoakTestRun)`, so that it is not reported as skipped. */
 export const isSoakTestRun = process.env['ZOOSCOPE_SOAK'] === '1';
 
-/**
- * Whether this is `npm test`. The full level repeats the unit tests without it.
- */
-export const isSampleRun = !isSoakTestRun && process.env['ZOOSCOPE_SAMPLE'] === '1';
-
-/** Returns `soak` in a soak run, `sample` in `npm test` if it is given, and `regular` otherwise. */
-export function pickValueForRegularOrSoakRun<T>(values: Readonly<{ sample?: T; regular: T; soak: T }>): T {
-  if (isSoakTestRun) return values.soak;
-  return isSampleRun ? (values.sample ?? values.regular) : values.regular;
+/** Returns `soak` in a soak run, and `regular` otherwise. */
+export function pickValueForRegularOrSoakRun<T>(values: Readonly<{ regular: T; soak: T }>): T {
+  return isSoakTestRun ? values.soak : values.regular;
 }
 
 /** Returns the cases in a soak run, and none otherwise. Spread the result into the table of a `test.each`. */

@@ -246,7 +246,7 @@ function mutateHistory(random: Random, operations: readonly RegisterOperation[])
   });
 }
 
-test('the checker agrees with brute force on short valid and invalid histories', () => {
+test('the checker agrees with brute force on short valid and invalid histories', { tags: 'slow' }, () => {
   const verdicts = { sound: 0, spoilt: 0 };
   for (let seed = 1; seed <= 3000; seed++) {
     const random = createSeededRandom(seed);

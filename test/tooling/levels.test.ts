@@ -1,22 +1,53 @@
-/** Tests which files the core level and the shards of the full level select. */
+/** Tests which files the suites, the core level and the shards of the full level select. */
 
+import { globSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
-type FileSelector = (file: { path: string }, index?: number) => boolean;
-const { isInCoreLevel, parseShard } = createRequire(import.meta.url)('../../scripts/testing/levels.mjs') as {
+type FileSelector = (file: { path: string; suite?: string }, index?: number) => boolean;
+// The scripts belong to another TypeScript project, so a static import would not compile.
+const { CORE_LEVEL, isInCoreLevel, parseShard } = createRequire(import.meta.url)('../../scripts/testing/levels.ts') as {
+  CORE_LEVEL: string[];
   isInCoreLevel: FileSelector;
   parseShard: (shard: string) => FileSelector | null;
 };
 
+const ROOT = join(import.meta.dirname, '../..');
+
+/** Expands `{a,b}`, so that each alternative is checked separately. */
+function expandBraces(pattern: string): string[] {
+  const [group, alternatives = ''] = /\{([^{}]+)\}/.exec(pattern) ?? [];
+  if (group === undefined) return [pattern];
+  return alternatives.split(',').flatMap((alternative) => expandBraces(pattern.replace(group, alternative)));
+}
+
+test('every pattern matches a file, so a renamed file cannot drop out of its suite or level unnoticed', () => {
+  const config = readFileSync(join(ROOT, 'vitest.config.ts'), 'utf8');
+  const ofSuites = [...config.matchAll(/'(test\/[^']+\.ts)'/g)].map(([, pattern = '']) => pattern);
+  const patterns = [...ofSuites, ...CORE_LEVEL.map((pattern) => `test/${pattern}.test.ts`)].flatMap(expandBraces);
+
+  expect(ofSuites).toContain('test/sim/**/*.test.ts');
+  expect(patterns.filter((pattern) => globSync(pattern, { cwd: ROOT }).length === 0)).toEqual([]);
+});
+
 test.each([
   ['e2e/main-workflow', true],
   ['e2e/tight-window', true],
-  ['e2e/a-new-file', true],
-  ['e2e/member-states', false],
+  ['sim/undo-histories-mixed', true],
+  ['sim/review-model', true],
+  ['interop/transfer/a-new-file', true],
+  ['unit/core/a-new-file.isolated', true],
+  ['e2e/a-new-file', false],
+  ['interop/transfer/git-workflow', false],
   ['sim/quorum/planted', false],
 ])('the core level has %s: %s', (name, expected) => {
   expect(isInCoreLevel({ path: `test/${name}.test.ts` })).toBe(expected);
+});
+
+test('the core level does not repeat its files in Electron', () => {
+  const path = 'test/interop/connections/route-tls.test.ts';
+  expect(['interop', 'electron-runtime'].map((suite) => isInCoreLevel({ path, suite }))).toEqual([true, false]);
 });
 
 test('each file is in exactly one shard', () => {

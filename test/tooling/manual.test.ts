@@ -95,14 +95,14 @@ test('every code block has a language, every example command has an expectation,
   ).toEqual([]);
 });
 
-test('every example command parses exactly as it is written', () => {
+test('every example command parses exactly as it is written', { tags: 'slow' }, () => {
   // The guide to deployments has its ACL in a variable of the CI job.
   const calls = COMMANDS.flatMap(({ line }) => extractZooscopeCalls(line.replace('$SHOP_ACL', 'auth::cdrw')));
   expect(calls.length).toBeGreaterThan(50);
   for (const args of calls) expect.soft(getParserOutput(args).err, args.join(' ')).toBe('');
 });
 
-test('every option in an inline command or synopsis exists for that command', () => {
+test('every option in an inline command or synopsis exists for that command', { tags: 'slow' }, () => {
   const synopses = MANUAL_CODE_BLOCKS.filter(({ language }) => language === 'synopsis').flatMap(({ text }) =>
     text.split('\n'),
   );
@@ -126,7 +126,7 @@ test('the names of buttons and menu items that open a dialog match the UI', () =
   expect(mentionedLabels.filter(({ text }) => !texts.includes(text))).toEqual([]);
 });
 
-test("the troubleshooting page quotes messages that are in Zooscope's source", () => {
+test("the troubleshooting page quotes messages that are in Zooscope's source", { tags: 'slow' }, () => {
   const source = readdirSync(join(REPOSITORY_ROOT, 'src'), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))
     .map((file) => readFileSync(join(REPOSITORY_ROOT, 'src', file), 'utf8'))

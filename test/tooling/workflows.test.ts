@@ -89,7 +89,7 @@ describe.runIf(read('package.json').includes('"private": true'))('before the fir
     expect(MANUAL_PAGES.filter((page) => install.test(read(page)))).toEqual([]);
   });
 
-  test('setting the address is all that the release check requires', () => {
+  test('setting the address is all that the release check requires', { tags: 'slow' }, () => {
     cwd = createRepository(
       Object.fromEntries(['package.json', ...FILES_WITH_PLACEHOLDERS].map((file) => [file, read(file)])),
     );

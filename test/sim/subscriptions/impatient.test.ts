@@ -18,11 +18,8 @@ import { ZnodeIntent } from '../../e2e/model/impatient-intent.ts';
 import { toUtf8Bytes } from '../../unit/app/shared/view/fake-api.ts';
 import '../../unit/app/shared/view/load-features.ts';
 import { SubscriptionWorld, toText } from './world.ts';
-import { isSampleRun } from '#test/support/soak.ts';
 
-const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['ZOOSCOPE_SEEDS'] ?? (isSampleRun ? '1' : '1-3'))
-  .split('-')
-  .map(Number);
+const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['ZOOSCOPE_SEEDS'] ?? '1-3').split('-').map(Number);
 const STEPS = 150;
 const PATH = '/a';
 

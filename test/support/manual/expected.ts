@@ -65,7 +65,7 @@ const DEPLOYMENT: SkippedManualCommand = {
 };
 
 export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandExpectation | SkippedManualCommand>> = {
-  'git clone': { why: 'the repository has no address yet', by: 'test/tooling/release-checklist.slow.test.ts' },
+  'git clone': { why: 'the repository has no address yet', by: 'test/interop/packages/release-checklist.test.ts' },
   'cd zooscope': { why: 'it needs that clone' },
   'npm ci': { why: 'it replaces the packages under the tests', by: '.ci/run' },
   'npm start': { why: 'it fetches Electron', by: 'test/e2e/hosts-cli.test.ts' },

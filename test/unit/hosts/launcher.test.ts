@@ -64,19 +64,23 @@ const countBuilds = (): number =>
   existsSync(join(root, 'builds.txt')) ? readFileSync(join(root, 'builds.txt'), 'utf8').split('\n').length - 1 : 0;
 const touchLater = (file: string): void => utimesSync(join(root, file), new Date(), new Date(Date.now() + 10_000));
 
-test('the launcher builds a missing app with one line of output, then runs the command from any directory', () => {
-  const first = run({}, dirname(root));
-  expect(first).toMatchObject({
-    status: 5,
-    stdout: 'ran a -b\n',
-    stderr: 'zooscope: building the app, which takes a few seconds\n',
-  });
-  expect(countBuilds()).toBe(1);
-  expect(run()).toMatchObject({ status: 5, stdout: 'ran a -b\n', stderr: '' });
-  expect(countBuilds()).toBe(1);
-});
+test(
+  'the launcher builds a missing app with one line of output, then runs the command from any directory',
+  { tags: 'slow' },
+  () => {
+    const first = run({}, dirname(root));
+    expect(first).toMatchObject({
+      status: 5,
+      stdout: 'ran a -b\n',
+      stderr: 'zooscope: building the app, which takes a few seconds\n',
+    });
+    expect(countBuilds()).toBe(1);
+    expect(run()).toMatchObject({ status: 5, stdout: 'ran a -b\n', stderr: '' });
+    expect(countBuilds()).toBe(1);
+  },
+);
 
-test('the launcher skips the rebuild only in the checkout that ZOOSCOPE_BUILT_CHECKOUT names', () => {
+test('the launcher skips the rebuild only in the checkout that ZOOSCOPE_BUILT_CHECKOUT names', { tags: 'slow' }, () => {
   run();
   touchLater('src/hosts/x.ts');
   run({ ZOOSCOPE_BUILT_CHECKOUT: join(realpathSync(root), sep) });
@@ -87,6 +91,7 @@ test('the launcher skips the rebuild only in the checkout that ZOOSCOPE_BUILT_CH
 
 test.each(['src/hosts/x.ts', 'package.json', 'electron.vite.config.ts'])(
   'the launcher rebuilds when %s is newer',
+  { tags: 'slow' },
   (file) => {
     run();
     touchLater(file);
@@ -95,14 +100,14 @@ test.each(['src/hosts/x.ts', 'package.json', 'electron.vite.config.ts'])(
   },
 );
 
-test('the launcher rebuilds when a build output is missing', () => {
+test('the launcher rebuilds when a build output is missing', { tags: 'slow' }, () => {
   run();
   rmSync(join(root, 'out', 'preload', 'preload.cjs'));
   run();
   expect(countBuilds()).toBe(2);
 });
 
-test("the launcher shows the builder's output when the build fails", () => {
+test("the launcher shows the builder's output when the build fails", { tags: 'slow' }, () => {
   const { status, stdout, stderr } = run({ BUILD_FAILS: '1' });
   expect(status).toBe(1);
   expect(stdout).toBe('');
@@ -118,7 +123,7 @@ test('the launcher suggests npm ci when the packages are not installed', () => {
   expect(stderr).toMatch(/^zooscope: .*`npm ci`.*\n$/);
 });
 
-test('concurrent launches build only once', async () => {
+test('concurrent launches build only once', { tags: 'slow' }, async () => {
   const children = Array.from({ length: 3 }, () => {
     const child = spawn(process.execPath, [join(root, 'bin', 'zooscope.js')], {
       env: { ...process.env, BUILD_MS: '300' },

@@ -67,7 +67,7 @@ test('the code cache ignores the entry of a chunk that has changed but kept its 
   expect(run()).toBe('two true');
 });
 
-test('a damaged or unwritable code cache does not stop the program', () => {
+test('a damaged or unwritable code cache does not stop the program', { tags: 'slow' }, () => {
   run();
   const intact = readFileSync(at('home/cache'));
   for (const damaged of [

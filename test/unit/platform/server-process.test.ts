@@ -113,7 +113,7 @@ describe('a child process never outlives its parent', () => {
     ['exits', 'process.exit(0)'],
     ['throws', 'throw new TypeError("end")'],
     ['is killed', 'process.kill(process.pid, "SIGKILL")'],
-  ])('when the parent %s', async (_description, ending) => {
+  ])('when the parent %s', { tags: 'slow' }, async (_description, ending) => {
     const port = await findFreeLoopbackPort(0);
     const module = new URL('../../../src/platform/processes/server-process.ts', import.meta.url).href;
     const parent = join(folder, 'parent.mts');

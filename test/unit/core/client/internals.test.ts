@@ -128,7 +128,7 @@ test('session phases allow no transition out of a terminal phase, and reject und
   expect(() => assertPhaseTransition('greeting', 'connected')).not.toThrow();
 });
 
-test('FifoQueue keeps its order and length over many pushes and shifts', () => {
+test('FifoQueue keeps its order and length over many pushes and shifts', { tags: 'slow' }, () => {
   const fifo = new FifoQueue<number>();
   let next = 0;
   let out = 0;

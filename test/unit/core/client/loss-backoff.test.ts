@@ -52,45 +52,49 @@ function createEnsemble(voterCount: number, observerCount = 0, editConfig = (tex
   return { backoff, voters, names, down, probed, endSession, lose, getRefusal };
 }
 
-test('in random sequences, fatal lists never take the quorum, and none costs more than two servers', async () => {
-  const seen = { deaths: 0, held: 0, healthyReads: 0 };
-  for (let seed = 1; seed <= 50; seed++) {
-    const random = createSeededRandom(seed);
-    const pick = <T>(items: readonly T[]): T => items[randomIntBelow(random, items.length)]!;
-    const { backoff, voters, names, down, lose, getRefusal, endSession } = createEnsemble(
-      pick([3, 4, 5, 7]),
-      pick([0, 2]),
-    );
-    const deaths = new Map<string, number>();
-    for (let step = 0; step < 40; step++) {
-      vi.setSystemTime(Date.now() + pick([0, 0, 0, 700_000]));
-      await advance(pick([100, 3_000, 12_000]));
-      if (pick([true, false, false])) down.delete(pick(names));
-      const path = pick(['/fatal1', '/fatal2', '/fatal3', '/healthy']);
-      const read = createList(18_500, path);
-      const refusal = getRefusal(read);
-      if (refusal?.includes('not listed again')) seen.held++;
-      if (path === '/healthy') {
-        expect(refusal, `seed ${seed}`).toBeOneOf([null, 'waits']);
-        if (refusal === null) seen.healthyReads++;
-        backoff.recordReply(read);
-      } else if (refusal === null) {
-        const server = pick(names.filter((name) => !down.has(name)));
-        down.add(server);
-        deaths.set(path, (deaths.get(path) ?? 0) + 1);
-        seen.deaths++;
-        lose(server, [read]);
+test(
+  'in random sequences, fatal lists never take the quorum, and none costs more than two servers',
+  { tags: 'slow' },
+  async () => {
+    const seen = { deaths: 0, held: 0, healthyReads: 0 };
+    for (let seed = 1; seed <= 50; seed++) {
+      const random = createSeededRandom(seed);
+      const pick = <T>(items: readonly T[]): T => items[randomIntBelow(random, items.length)]!;
+      const { backoff, voters, names, down, lose, getRefusal, endSession } = createEnsemble(
+        pick([3, 4, 5, 7]),
+        pick([0, 2]),
+      );
+      const deaths = new Map<string, number>();
+      for (let step = 0; step < 40; step++) {
+        vi.setSystemTime(Date.now() + pick([0, 0, 0, 700_000]));
+        await advance(pick([100, 3_000, 12_000]));
+        if (pick([true, false, false])) down.delete(pick(names));
+        const path = pick(['/fatal1', '/fatal2', '/fatal3', '/healthy']);
+        const read = createList(18_500, path);
+        const refusal = getRefusal(read);
+        if (refusal?.includes('not listed again')) seen.held++;
+        if (path === '/healthy') {
+          expect(refusal, `seed ${seed}`).toBeOneOf([null, 'waits']);
+          if (refusal === null) seen.healthyReads++;
+          backoff.recordReply(read);
+        } else if (refusal === null) {
+          const server = pick(names.filter((name) => !down.has(name)));
+          down.add(server);
+          deaths.set(path, (deaths.get(path) ?? 0) + 1);
+          seen.deaths++;
+          lose(server, [read]);
+        }
+        expect(voters.filter((name) => !down.has(name)).length, `seed ${seed}`).toBeGreaterThan(voters.length / 2);
+        expect(Math.max(0, ...deaths.values()), `seed ${seed}`).toBeLessThanOrEqual(2);
       }
-      expect(voters.filter((name) => !down.has(name)).length, `seed ${seed}`).toBeGreaterThan(voters.length / 2);
-      expect(Math.max(0, ...deaths.values()), `seed ${seed}`).toBeLessThanOrEqual(2);
+      down.clear();
+      await advance(30_000);
+      expect(getRefusal(createList(18_500, '/healthy')), `seed ${seed}`).toBeNull();
+      endSession();
     }
-    down.clear();
-    await advance(30_000);
-    expect(getRefusal(createList(18_500, '/healthy')), `seed ${seed}`).toBeNull();
-    endSession();
-  }
-  expect(Math.min(...Object.values(seen))).toBeGreaterThan(100);
-});
+    expect(Math.min(...Object.values(seen))).toBeGreaterThan(100);
+  },
+);
 
 test.each<[string, Parameters<typeof createEnsemble>, string, string | null]>([
   ['one of three voters', [3], 'v0', 'waits'],

@@ -217,7 +217,7 @@ async function runSimulation(seed: number): Promise<SimulationRun> {
 
 const RUN_COUNT = pickValueForRegularOrSoakRun({ regular: 150, soak: 2_000 });
 
-test('a session keeps its guarantees in random runs with faults', async () => {
+test('a session keeps its guarantees in random runs with faults', { tags: 'slow' }, async () => {
   const onlySeed = process.env['ZOOSCOPE_SEED'];
   const seeds = onlySeed === undefined ? Array.from({ length: RUN_COUNT }, (_, i) => i + 1) : [Number(onlySeed)];
   const totals = { requests: 0, answered: 0, lost: 0, cancelled: 0, expired: 0, connections: 0, fired: 0 };

@@ -243,7 +243,7 @@ describe('random filters', () => {
     ] as const);
   }
 
-  test('give no wrong result on partial data, and never prune the path to a match', () => {
+  test('give no wrong result on partial data, and never prune the path to a match', { tags: 'slow' }, () => {
     const random = createSeededRandom(18);
     let matchCount = 0;
     for (let round = 0; round < 1_000; round++) {
@@ -264,7 +264,7 @@ describe('random filters', () => {
     expect(matchCount).toBeGreaterThan(100);
   });
 
-  test('parse or fail within the text, and any quoted text matches itself', () => {
+  test('parse or fail within the text, and any quoted text matches itself', { tags: 'slow' }, () => {
     const random = createSeededRandom(19);
     const fragments = [
       ...Object.keys(FILTER_KEYWORD_EXAMPLES),

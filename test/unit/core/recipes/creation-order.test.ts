@@ -50,7 +50,7 @@ function generateQueue(random: Random, library: Library, hasStats: boolean): Gen
 test.each([
   ['with what the servers know of them', true],
   ['by their names alone', false],
-])('holders and waiters are in creation order %s', (_title, hasStats) => {
+])('holders and waiters are in creation order %s', { tags: 'slow' }, (_title, hasStats) => {
   const random = createSeededRandom(17);
   for (let round = 0; round < 3_000; round++) {
     const library = LIBRARIES[randomIntBelow(random, LIBRARIES.length)] as Library;
@@ -83,7 +83,7 @@ test('the oldest znode holds the lock if all have the maximum sequence number', 
   expect(recognizeRecipe({ path: '/x', children })?.holders.map(({ stat }) => stat?.czxid)).toStrictEqual([7n]);
 });
 
-test('recognition never throws on random names and values', () => {
+test('recognition never throws on random names and values', { tags: 'slow' }, () => {
   const random = createSeededRandom(4);
   const fragments = [
     'lock-',

@@ -260,7 +260,7 @@ test.each<[string, ConfigFormat, string | Uint8Array, string]>([
   ],
   ['too many parents', 'properties', DEEP_KEYS.join('\n'), 'the limit of 100000 znodes'],
   ['too many bytes', 'json', new Uint8Array(MAX_CONFIG_FILE_BYTES + 1), 'exceeds the limit of 2097152 bytes'],
-])('a file with %s is rejected as %s', async (_problem, format, text, message) => {
+])('a file with %s is rejected as %s', { tags: 'slow' }, async (_problem, format, text, message) => {
   await expect(read(format, text)).rejects.toMatchObject({
     code: 'BadExport',
     message: expect.stringContaining(message),

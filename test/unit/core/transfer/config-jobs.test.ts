@@ -15,7 +15,7 @@ import { MemoryAppendLog, runTransferJob, startTransferJob } from './engine-help
 const BATCHES = Array.from({ length: pickValueForRegularOrSoakRun({ regular: 1, soak: 20 }) }, (_, index) => index);
 
 describe.each(CONFIG_FORMATS)('%s', (format) => {
-  test.each(BATCHES)('random trees survive an export and an import (batch %i)', async (batch) => {
+  test.each(BATCHES)('random trees survive an export and an import (batch %i)', { tags: 'slow' }, async (batch) => {
     let diffCount = 0;
     for (let seed = batch * 15; seed < (batch + 1) * 15; seed++) {
       const tree = createRandomConfigTree(seed, 25);

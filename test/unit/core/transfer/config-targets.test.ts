@@ -45,20 +45,24 @@ describe('a list', () => {
     expect([end.failure?.code, listPaths(app)]).toEqual([code, ['a[0]', 'a[1]', 'other']]);
   });
 
-  test.each([false, undefined])('is resumed with the decision of a run that had trimLists %s', async (trimLists) => {
-    const app = createWith('a[0]', 'a[1]');
-    const keys = Array.from({ length: 1_200 }, (_, index) => `k${index}: 1`);
-    const spec = app.toImport(toFile('yaml', ['a: [x]', ...keys].join('\n')));
-    const log = new MemoryAppendLog();
-    const { job } = startTransferJob(app.toImport(spec.from, { trimLists }), { nodesPerSecondMax: 2_000 }, { log });
-    app.ensemble.after = () => void (app.ensemble.nodes.size > 900 && job.cancel());
-    expect((await job.run()).state).toBe('cancelled');
+  test.each([false, undefined])(
+    'is resumed with the decision of a run that had trimLists %s',
+    { tags: 'slow' },
+    async (trimLists) => {
+      const app = createWith('a[0]', 'a[1]');
+      const keys = Array.from({ length: 1_200 }, (_, index) => `k${index}: 1`);
+      const spec = app.toImport(toFile('yaml', ['a: [x]', ...keys].join('\n')));
+      const log = new MemoryAppendLog();
+      const { job } = startTransferJob(app.toImport(spec.from, { trimLists }), { nodesPerSecondMax: 2_000 }, { log });
+      app.ensemble.after = () => void (app.ensemble.nodes.size > 900 && job.cancel());
+      expect((await job.run()).state).toBe('cancelled');
 
-    // A release that kept the items by default did not record the option.
-    const stored = new MemoryAppendLog(log.lines.map((line) => line.replace(',\\"trimLists\\":false', '')));
-    const { end } = await runTransferJob(spec, {}, { log: stored });
-    expect([end.state, 'a[1]' in app.read()]).toEqual(['done', trimLists === false]);
-  });
+      // A release that kept the items by default did not record the option.
+      const stored = new MemoryAppendLog(log.lines.map((line) => line.replace(',\\"trimLists\\":false', '')));
+      const { end } = await runTransferJob(spec, {}, { log: stored });
+      expect([end.state, 'a[1]' in app.read()]).toEqual(['done', trimLists === false]);
+    },
+  );
 
   test('keeps an excluded item, also in a subtree of the file', async () => {
     const app = createWith('a[0]', 'a[1]', 'a[2]');
@@ -194,7 +198,7 @@ describe('a new key', () => {
   test.each([
     [[], 'z/a'],
     [['a.b'], 'z.a'],
-  ])('beside %j is %s after a checkpoint, when the target looks flat', async (paths, expected) => {
+  ])('beside %j is %s after a checkpoint, when the target looks flat', { tags: 'slow' }, async (paths, expected) => {
     const app = createWith(...paths);
     const keys = Array.from({ length: 1_400 }, (_, index) => `g.k${index}: 1\n`);
     const spec = app.toImport(toFile('yaml', `${keys.join('')}z: {a: new}`));

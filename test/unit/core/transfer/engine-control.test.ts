@@ -195,7 +195,7 @@ describe('a running job', () => {
 });
 
 describe('a job that ends early', () => {
-  test('stops when the disk is full, and resumes when there is space', async () => {
+  test('stops when the disk is full, and resumes when there is space', { tags: 'slow' }, async () => {
     const ensemble = createFakeEnsembleWithRandomTree(33, 2_000);
     const work = (to: MemoryExportFile) =>
       ({ kind: 'export', from: createLiveEnsembleSubtreeRef(connectAsAlice(ensemble), '/src'), to }) as const;
@@ -282,7 +282,7 @@ describe('a job that ends early', () => {
     expect(late).toEqual([]);
   });
 
-  test('stops when the credentials are rejected midway, and resumes with valid ones', async () => {
+  test('stops when the credentials are rejected midway, and resumes with valid ones', { tags: 'slow' }, async () => {
     const ensemble = createFakeEnsembleWithRandomTree(37, 1_500);
     let refuses = false;
     const source = connectAsAlice(ensemble);

@@ -147,7 +147,9 @@ export class MemoryExportFile implements ExportOutput, ExportInput {
 
   async *chunks(): AsyncGenerator<Uint8Array> {
     await Promise.resolve();
-    for (let at = 0; at < this.bytes.length; at += 1_000) yield this.bytes.slice(at, at + 1_000);
+    // Small chunks split many lines. A large file would need too many of them.
+    const size = Math.max(1_000, this.bytes.length >> 8);
+    for (let at = 0; at < this.bytes.length; at += size) yield this.bytes.slice(at, at + size);
   }
 
   readPartial(): AsyncGenerator<Uint8Array> {

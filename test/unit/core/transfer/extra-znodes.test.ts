@@ -48,19 +48,23 @@ test('extra znodes that do not fit in memory are deleted after the last write', 
   expect(ensemble.dump('/t')).toEqual(ensemble.dump('/s'));
 });
 
-test('a job that is cancelled while it deletes resumes there, and its archive restores both runs', async () => {
-  const { ensemble, spec, restore } = createMirror();
-  const before = ensemble.dump('/t');
-  const archive = new MemoryExportFile();
-  const log = new MemoryAppendLog();
-  const { job } = startTransferJob({ ...spec, archive }, { nodesPerSecondMax: 2_000 }, { log });
-  ensemble.after = () => void (ensemble.nodes.size < 650 && job.cancel());
-  expect((await job.run()).state).toBe('cancelled');
-  await runTransferJob({ ...spec, archive }, {}, { log });
-  expect(ensemble.dump('/t')).toEqual(ensemble.dump('/s'));
-  await restore(archive);
-  expect(ensemble.dump('/t')).toEqual(before);
-});
+test(
+  'a job that is cancelled while it deletes resumes there, and its archive restores both runs',
+  { tags: 'slow' },
+  async () => {
+    const { ensemble, spec, restore } = createMirror();
+    const before = ensemble.dump('/t');
+    const archive = new MemoryExportFile();
+    const log = new MemoryAppendLog();
+    const { job } = startTransferJob({ ...spec, archive }, { nodesPerSecondMax: 2_000 }, { log });
+    ensemble.after = () => void (ensemble.nodes.size < 650 && job.cancel());
+    expect((await job.run()).state).toBe('cancelled');
+    await runTransferJob({ ...spec, archive }, {}, { log });
+    expect(ensemble.dump('/t')).toEqual(ensemble.dump('/s'));
+    await restore(archive);
+    expect(ensemble.dump('/t')).toEqual(before);
+  },
+);
 
 test.each([
   ['71799958', true],
@@ -69,22 +73,26 @@ test.each([
   ['b38d5c57', false],
   ['31b51295', true],
   ['31b51295', false],
-])('the archive of a job that %s left unfinished restores the tree (resumed: %s)', async (commit, resumes) => {
-  const { ensemble, spec, restore } = createMirror();
-  const before = ensemble.dump('/t');
-  const file = readFileSync(new URL(`../../../vectors/stored/${commit}/mirror.json.gz`, import.meta.url));
-  const stored = JSON.parse(gunzipSync(file).toString()) as { log: string[]; archive: string; deleted: string[] };
-  const archive = new MemoryExportFile();
-  await archive.write(encodeUtf8(stored.archive));
-  await archive.checkpoint();
-  ensemble.set('/t/a', encodeUtf8('/s/a'));
-  // Only the oldest release deleted before its last write.
-  if (commit !== '71799958') ensemble.set('/t/z', encodeUtf8('/s/z'));
-  for (const path of stored.deleted) ensemble.remove(path);
-  if (resumes) {
-    const { end } = await runTransferJob({ ...spec, archive }, {}, { log: new MemoryAppendLog(stored.log) });
-    expect([end.failure, end.progress.counts.leave, ensemble.dump('/t')]).toEqual([null, 0, ensemble.dump('/s')]);
-  }
-  await restore(archive);
-  expect(ensemble.dump('/t')).toEqual(before);
-});
+])(
+  'the archive of a job that %s left unfinished restores the tree (resumed: %s)',
+  { tags: 'slow' },
+  async (commit, resumes) => {
+    const { ensemble, spec, restore } = createMirror();
+    const before = ensemble.dump('/t');
+    const file = readFileSync(new URL(`../../../vectors/stored/${commit}/mirror.json.gz`, import.meta.url));
+    const stored = JSON.parse(gunzipSync(file).toString()) as { log: string[]; archive: string; deleted: string[] };
+    const archive = new MemoryExportFile();
+    await archive.write(encodeUtf8(stored.archive));
+    await archive.checkpoint();
+    ensemble.set('/t/a', encodeUtf8('/s/a'));
+    // Only the oldest release deleted before its last write.
+    if (commit !== '71799958') ensemble.set('/t/z', encodeUtf8('/s/z'));
+    for (const path of stored.deleted) ensemble.remove(path);
+    if (resumes) {
+      const { end } = await runTransferJob({ ...spec, archive }, {}, { log: new MemoryAppendLog(stored.log) });
+      expect([end.failure, end.progress.counts.leave, ensemble.dump('/t')]).toEqual([null, 0, ensemble.dump('/s')]);
+    }
+    await restore(archive);
+    expect(ensemble.dump('/t')).toEqual(before);
+  },
+);

@@ -4,7 +4,7 @@
  * expiry, and concurrent writers.
  */
 
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { FakeScheduler } from '#test/support/fake-scheduler.ts';
 import { Emitter } from '#core/base/emitter.ts';
 import { randomIntBelow, type Random } from '#core/base/random.ts';
@@ -185,8 +185,7 @@ export class FakeTransferEnsemble {
     const visit = (path: string, relative: string): void => {
       const node = this.nodes.get(path);
       if (node === undefined) return;
-      const data =
-        node.data === null ? 'null' : `${node.data.length}:${createHash('sha1').update(node.data).digest('hex')}`;
+      const data = node.data === null ? 'null' : `${node.data.length}:${hash('sha1', node.data)}`;
       out.set(relative, `${data} ${JSON.stringify(node.acl)} ${node.mode} ${node.ttlMs ?? ''}`);
       for (const name of [...node.children].sort())
         visit(joinPath(path, name), relative === '' ? name : `${relative}/${name}`);

@@ -215,9 +215,9 @@ describe('a damaged export is rejected', () => {
   const { text } = buildExportText(records);
   const bytes = encodeUtf8(text);
 
-  const step = pickValueForRegularOrSoakRun({ sample: 23, regular: 5, soak: 1 });
+  const step = pickValueForRegularOrSoakRun({ regular: 5, soak: 1 });
 
-  test('when it is truncated at any byte', async () => {
+  test('when it is truncated at any byte', { tags: 'slow' }, async () => {
     // The loop stops before the last byte. A file without its final line ending is still valid, because editors may
     // remove that ending.
     for (let length = 0; length < bytes.length - 1; length += step) {
@@ -393,7 +393,7 @@ describe('a damaged export is rejected', () => {
     await expect(check(lines.join(''))).rejects.toStrictEqual(badExportAt(line, reason));
   });
 
-  test('when a line exceeds the length limit', async () => {
+  test('when a line exceeds the length limit', { tags: 'slow' }, async () => {
     const endless = createInMemoryExportInput(new Uint8Array(80 * 1024 * 1024).fill(0x20), 1024 * 1024);
     await expect(validateExport(endless, tools)).rejects.toStrictEqual(
       badExportAt(1, /the line exceeds the limit of 67108864 bytes/),

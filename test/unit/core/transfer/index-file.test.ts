@@ -62,6 +62,7 @@ test.each([1, 2, 3])('every znode of a random tree is found, whatever the chunk 
 
 test.each(['none', 'gzip'] as const)(
   'znodes are read at their offset in a Zooscope export with compression %s',
+  { tags: 'slow' },
   async (compression) => {
     const records = generateRandomNodeRecords(createSeededRandom(9), 60);
     const name = join(folder, `own.${compression}`);
@@ -77,14 +78,14 @@ test.each(['none', 'gzip'] as const)(
   },
 );
 
-test('a file that another program compressed can be read', async () => {
+test('a file that another program compressed can be read', { tags: 'slow' }, async () => {
   const records = generateRandomNodeRecords(createSeededRandom(4), 40);
   const name = join(folder, 'foreign.gz');
   writeFileSync(name, gzipSync(buildExportText(records).text));
   await expectSameRecords(await open(createFileExportInput(name)), records);
 });
 
-test("a file with an editor's byte order mark, CRLF, CR or blank lines can be read", async () => {
+test("a file with an editor's byte order mark, CRLF, CR or blank lines can be read", { tags: 'slow' }, async () => {
   const records = generateRandomNodeRecords(createSeededRandom(6), 30);
   const { text } = buildExportText(records);
   const name = join(folder, 'saved.jsonl');

@@ -111,7 +111,7 @@ describe('JobResumeLog', () => {
     expect(reopened.isOwnChange('x', { ...createRecord('x', 3, 2), acl: null }, desired)).toBe(false);
   });
 
-  test('stays bounded in size as the job grows', async () => {
+  test('stays bounded in size as the job grows', { tags: 'slow' }, async () => {
     const file = new MemoryAppendLog();
     const log = new JobResumeLog(file, 'work');
     await log.open();

@@ -66,7 +66,7 @@ describe.each([
   ['a filtered deletion', FILTERED],
   ['a deletion of matching subtrees', { ...FILTERED, subtrees: true }],
 ])('%s', (_title, fields) => {
-  test('reads the ACL of a small znode once, and saves each znode with its own', async () => {
+  test('reads the ACL of a small znode once, and saves each znode with its own', { tags: 'slow' }, async () => {
     const ensemble = createTree();
     const acls = Array.from({ length: COUNT }, (_, index) =>
       index % 7 < 2 ? withPerms(17 + (index % 2) * 2) : OPEN_ACL,
@@ -81,14 +81,14 @@ describe.each([
     expect(aclReads).toBeLessThan(COUNT + 10);
   });
 
-  test('saves an ACL that was set after the survey', async () => {
+  test('saves an ACL that was set after the survey', { tags: 'slow' }, async () => {
     const ensemble = createTree();
     changeAfterSurvey(ensemble, () => ensemble.setAcl(toPath(5), withPerms(17)));
 
     expect((await runDeletion(ensemble, fields)).saved.get(toPath(5))).toEqual({ text: 'value 5', acl: withPerms(17) });
   });
 
-  test('reads no large value in a batch, even if it was created after the survey', async () => {
+  test('reads no large value in a batch, even if it was created after the survey', { tags: 'slow' }, async () => {
     const ensemble = createTree();
     ensemble.set(toPath(COUNT - 9), LARGE_VALUE);
     changeAfterSurvey(ensemble, () => ensemble.put(`${toPath(5)}-new`, LARGE_VALUE));

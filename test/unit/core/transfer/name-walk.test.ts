@@ -39,15 +39,19 @@ function createLevels(levels: number, width: number): FakeTransferEnsemble {
 const listPaths = (ensemble: FakeTransferEnsemble): string[] =>
   [...ensemble.dump('/src').keys()].sort(compareInTraversalOrder);
 
-test.each([1, 2])('visits every znode in order, with the names of its children (seed %i)', async (seed) => {
-  const ensemble = createFakeEnsembleWithRandomTree(seed, 3_000);
-  for (const node of ensemble.nodes.values()) node.acl = ensemble.node('/').acl;
-  const entries = await walk(ensemble);
-  expect(entries.map(({ path }) => path)).toEqual(listPaths(ensemble));
-  expect(entries.map((entry) => (isSkippedEntry(entry) ? null : (entry.children?.count ?? 0)))).toEqual(
-    entries.map(({ path }) => ensemble.node(path === '' ? '/src' : `/src/${path}`).children.size),
-  );
-});
+test.each([1, 2])(
+  'visits every znode in order, with the names of its children (seed %i)',
+  { tags: 'slow' },
+  async (seed) => {
+    const ensemble = createFakeEnsembleWithRandomTree(seed, 3_000);
+    for (const node of ensemble.nodes.values()) node.acl = ensemble.node('/').acl;
+    const entries = await walk(ensemble);
+    expect(entries.map(({ path }) => path)).toEqual(listPaths(ensemble));
+    expect(entries.map((entry) => (isSkippedEntry(entry) ? null : (entry.children?.count ?? 0)))).toEqual(
+      entries.map(({ path }) => ensemble.node(path === '' ? '/src' : `/src/${path}`).children.size),
+    );
+  },
+);
 
 test('reads one stat for each znode, and neither lists a leaf nor makes the server count', async () => {
   const ensemble = createLevels(1, 2_000);
@@ -69,7 +73,7 @@ test('reports an unreadable parent, but not an unreadable leaf whose stat is rea
   expect((await walk(ensemble)).filter(isSkippedEntry)).toMatchObject([{ path: '999', left: 'unreadable' }]);
 });
 
-test('lists a znode again after its list was discarded from the read-ahead', async () => {
+test('lists a znode again after its list was discarded from the read-ahead', { tags: 'slow' }, async () => {
   const ensemble = createLevels(5, 5_000);
   for (const parent of ['/src', '/src/0']) ensemble.put(`${parent}/999/child`);
   expect((await walk(ensemble)).map(({ path }) => path)).toEqual(listPaths(ensemble));

@@ -64,7 +64,7 @@ function copyOne(ensemble: FakeTransferEnsemble, random: Random, path: string): 
 }
 
 describe.each(CONFLICT_POLICIES)('with the policy %s', (policy) => {
-  test('a copy does what its preview predicted', async () => {
+  test('a copy does what its preview predicted', { tags: 'slow' }, async () => {
     const ends = new Set<string>();
     for (let seed = 1; seed <= 12; seed++) {
       const ensemble = createSimilarTrees(seed);
@@ -80,7 +80,7 @@ describe.each(CONFLICT_POLICIES)('with the policy %s', (policy) => {
     expect([...ends].sort()).toEqual(policy === 'stop' ? ['done', 'stopped'] : ['done']);
   });
 
-  test('a move ends as its preview predicted', async () => {
+  test('a move ends as its preview predicted', { tags: 'slow' }, async () => {
     for (let seed = 1; seed <= 12; seed++) {
       const ensemble = createSimilarTrees(seed);
       const preview = await runTransferJob(createMove(ensemble, policy), { dryRun: true });

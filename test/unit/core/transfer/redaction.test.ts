@@ -99,22 +99,26 @@ describe('a placeholder never replaces a real value', () => {
     expect(app.read()).toMatchObject({ db: expect.stringContaining('hunter2'), db2: 'user=app\npassword=REDACTED\n' });
   });
 
-  test('a resumed import completes its own target, but keeps what another client has created there', async () => {
-    const app = createApp(Array.from({ length: 1_200 }, (_, index) => [`n${1_000 + index}`, 'password=a']));
-    const spec = app.toImport((await exportRedacted(app)).file, { to: app.at('/copy'), removeExtra: true });
-    const log = new MemoryAppendLog();
-    const { job } = startTransferJob(spec, { nodesPerSecondMax: 2_000 }, { log });
-    app.ensemble.after = () => void (app.ensemble.nodes.size > 1_500 && job.cancel());
-    expect((await job.run()).state).toBe('cancelled');
+  test(
+    'a resumed import completes its own target, but keeps what another client has created there',
+    { tags: 'slow' },
+    async () => {
+      const app = createApp(Array.from({ length: 1_200 }, (_, index) => [`n${1_000 + index}`, 'password=a']));
+      const spec = app.toImport((await exportRedacted(app)).file, { to: app.at('/copy'), removeExtra: true });
+      const log = new MemoryAppendLog();
+      const { job } = startTransferJob(spec, { nodesPerSecondMax: 2_000 }, { log });
+      app.ensemble.after = () => void (app.ensemble.nodes.size > 1_500 && job.cancel());
+      expect((await job.run()).state).toBe('cancelled');
 
-    for (const name of ['n2199', 'other']) app.ensemble.put(`/copy/${name}`, 'password=real');
-    expect((await runTransferJob(spec, {}, { log })).end).toMatchObject({ state: 'done', failure: null });
-    expect(app.read('/copy')).toMatchObject({
-      n2198: 'password=REDACTED',
-      n2199: 'password=real',
-      other: 'password=real',
-    });
-  });
+      for (const name of ['n2199', 'other']) app.ensemble.put(`/copy/${name}`, 'password=real');
+      expect((await runTransferJob(spec, {}, { log })).end).toMatchObject({ state: 'done', failure: null });
+      expect(app.read('/copy')).toMatchObject({
+        n2198: 'password=REDACTED',
+        n2199: 'password=real',
+        other: 'password=real',
+      });
+    },
+  );
 
   describe('in a copy of an imported tree', () => {
     const copy = (source: string | Uint8Array, target: string | Uint8Array, accepts: HazardKind[] = []) => {

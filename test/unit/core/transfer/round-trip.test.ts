@@ -111,24 +111,28 @@ const IMPORTS = [
 ] as const;
 
 describe.each([undefined, 'zkui'] as const)('format %s', (format) => {
-  test.each(Object.entries(VARIANTS))('an export with %s changes nothing under any chroot', async (_name, variant) => {
-    const ensemble = createShop();
-    const before = structuredClone(ensemble.nodes);
-    const isPartial = variant.spec !== undefined || variant.isAnonymous === true;
-    for (const from of LOCATIONS) {
-      const file = await exportShop(ensemble, from, { ...variant, spec: { ...variant.spec, format } });
-      const below = format === 'zkui' ? from[1].slice(1) : '';
-      for (const [to, spec] of LOCATIONS.flatMap((each) => IMPORTS.map((options) => [each, options] as const))) {
-        const label = JSON.stringify([from, to, spec]);
-        if (below !== '') expect(await importFile(ensemble, file, to, '', spec), label).toMatch(NESTED);
-        // The file's child "shop" is ambiguous only for this target.
-        const isAmbiguous = format === 'zkui' && below === '' && to[1] === '/shop';
-        const expected = !spec.removeExtra ? /^done$/ : isAmbiguous ? NESTED : isPartial ? PARTIAL : /^done$/;
-        expect(await importFile(ensemble, file, to, below, spec), label).toMatch(expected);
-        expect(ensemble.nodes, label).toEqual(before);
+  test.each(Object.entries(VARIANTS))(
+    'an export with %s changes nothing under any chroot',
+    { tags: 'slow' },
+    async (_name, variant) => {
+      const ensemble = createShop();
+      const before = structuredClone(ensemble.nodes);
+      const isPartial = variant.spec !== undefined || variant.isAnonymous === true;
+      for (const from of LOCATIONS) {
+        const file = await exportShop(ensemble, from, { ...variant, spec: { ...variant.spec, format } });
+        const below = format === 'zkui' ? from[1].slice(1) : '';
+        for (const [to, spec] of LOCATIONS.flatMap((each) => IMPORTS.map((options) => [each, options] as const))) {
+          const label = JSON.stringify([from, to, spec]);
+          if (below !== '') expect(await importFile(ensemble, file, to, '', spec), label).toMatch(NESTED);
+          // The file's child "shop" is ambiguous only for this target.
+          const isAmbiguous = format === 'zkui' && below === '' && to[1] === '/shop';
+          const expected = !spec.removeExtra ? /^done$/ : isAmbiguous ? NESTED : isPartial ? PARTIAL : /^done$/;
+          expect(await importFile(ensemble, file, to, below, spec), label).toMatch(expected);
+          expect(ensemble.nodes, label).toEqual(before);
+        }
       }
-    }
-  });
+    },
+  );
 });
 
 test('a zkui export deletes extra znodes only inside the exported subtree', async () => {

@@ -1,4 +1,5 @@
 /** Compares a walk that needs few stats with the walk that reads all of them, and checks the bound on its lists. */
+// @module-tag slow
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { randomIntBelow } from '#core/base/random.ts';

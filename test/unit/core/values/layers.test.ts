@@ -23,7 +23,7 @@ const detectLayerNames = (stored: Uint8Array): ValueLayerName[] =>
   decodeValueLayers(stored).layers.map(({ name }) => name);
 const JSON_TEXT = createClusterStateJson(8);
 
-test.each(COMPRESSIONS)('%s round-trips content of any size', (name) => {
+test.each(COMPRESSIONS)('%s round-trips content of any size', { tags: 'slow' }, (name) => {
   const random = createSeededRandom(19);
   for (const size of [
     0,
@@ -106,7 +106,7 @@ test('an edit keeps the base64 alphabet, padding, line breaks and final newline'
     ).toBe(write(Buffer.from(`${text}2`)));
 });
 
-test('words, ids, hashes and random bytes are not mistaken for encoded values', () => {
+test('words, ids, hashes and random bytes are not mistaken for encoded values', { tags: 'slow' }, () => {
   const words = [
     'true',
     'YWJj',

@@ -22,14 +22,18 @@ const EXTERNAL_EDITORS: Record<string, (text: string) => Buffer> = {
   'saves UTF-16': (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
 };
 
-test.each(Object.entries(EXTERNAL_EDITORS))('edit keeps all other bytes with an editor that %s', (_name, save) => {
-  for (const value of VALUES) {
-    const { text, encode } = decodeValueForTextEditing(value.stored)!;
-    const edit = (changed: string) => encode(removeEditorAddedLineEnding(text, decodeTextFile(save(changed), null)));
-    expect(toHex(edit(text)), value.title).toBe(toHex(value.stored));
-    expect(toHex(value.decompress(edit(changeDigit(text)))), value.title).toBe(toHex(value.expected));
-  }
-});
+test.each(Object.entries(EXTERNAL_EDITORS))(
+  'edit keeps all other bytes with an editor that %s',
+  { tags: 'slow' },
+  (_name, save) => {
+    for (const value of VALUES) {
+      const { text, encode } = decodeValueForTextEditing(value.stored)!;
+      const edit = (changed: string) => encode(removeEditorAddedLineEnding(text, decodeTextFile(save(changed), null)));
+      expect(toHex(edit(text)), value.title).toBe(toHex(value.stored));
+      expect(toHex(value.decompress(edit(changeDigit(text)))), value.title).toBe(toHex(value.expected));
+    }
+  },
+);
 
 /**
  * Simulates loading text into the Monaco editor, which drops one leading byte order mark and makes all line endings the
@@ -44,7 +48,7 @@ const loadIntoTextarea = (text: string): string => restoreLineEndings(text.repla
 test.each([
   ['Monaco', loadIntoMonaco],
   ['the fallback textarea', loadIntoTextarea],
-])('the app keeps all other bytes in %s, or does not edit the value as text', (_name, load) => {
+])('the app keeps all other bytes in %s, or does not edit the value as text', { tags: 'slow' }, (_name, load) => {
   for (const value of VALUES) {
     const opened = decodeValueLayers(value.stored);
     const { text, bom, lineEnding } = decodeUtf8Text(opened.bytes)!;

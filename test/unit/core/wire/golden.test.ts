@@ -65,7 +65,7 @@ describe.each([...new Set(readable.map((vector) => vector.file))])('the vectors 
     }
   });
 
-  test('throw WireError when truncated at any byte, unless only an optional field is missing', () => {
+  test('throw WireError when truncated at any byte, unless only an optional field is missing', { tags: 'slow' }, () => {
     for (const vector of fileVectors) {
       const bytes = getFrameBytes(vector);
       const codecs = getFrameCodecs(vector);

@@ -2,6 +2,7 @@
  * Copies from a simulated server that changes or stops between any two requests, into an archive that fails at any
  * write, loses files, gets them back, changes its temporary key and is pruned.
  */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
@@ -10,11 +11,9 @@ import { listArchivedFiles } from '#features/backup/core/manifest.ts';
 import { expectNoLoss, expectOffered, listRestorableZxids } from '#test/support/backup/archive-invariants.ts';
 import { MemoryArchive } from '#test/support/backup/memory-archive.ts';
 import { SimulatedServer } from '#test/support/backup/simulated-server.ts';
-import { isSampleRun, pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
 
-const SEEDS = Number(
-  process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ sample: 1, regular: 12, soak: 600 }),
-);
+const SEEDS = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 12, soak: 600 }));
 
 /**
  * Checks that each window is an unbroken part of a history.
@@ -136,6 +135,5 @@ test('an archive offers only the true history, loses no recovery point, and catc
     );
     for (const event of events) seen.add(event.event === 'gap' ? event.reason : event.event);
   }
-  if (isSampleRun) return;
   expect([...seen]).toEqual(expect.arrayContaining(['purged', 'snapshotSync', 'truncated', 'damaged', 'repaired']));
 });

@@ -118,42 +118,46 @@ test('a file that the manifest could not list is removed', async () => {
   expect(readdirSync(join(root, 'data'))).toEqual([]);
 });
 
-test('a running follower reports a full disk, and catches up when there is space again', async () => {
-  const { root, beforeSync } = await recordFsyncs();
-  const server = new SimulatedServer(createSeededRandom(1));
-  await backUp(root, server);
-  // A recent verification keeps the follower from starting a child process.
-  await updateVerificationRecord(root, (record) => ({ ...record, automaticStartedMs: Date.now() }));
-  const waitOptions = { timeout: 15_000 };
-  const readError = async () => (await readRunStatus(root))?.error;
-  const readOverview = async () => computeRecoveryOverview(await readManifest(root));
-  const events: string[] = [];
-  const abort = new AbortController();
-  const run = backUp(root, server, {
-    follow: true,
-    signal: abort.signal,
-    onEvent: ({ event }) => void events.push(event),
-  });
-  try {
-    await expect.poll(() => events, waitOptions).toContain('synced');
-    // Deleting the reserve file frees enough space for the status, but not for the data.
-    let isReserveFreed = false;
-    beforeSync.mockImplementation((path) => {
-      isReserveFreed ||= !existsSync(join(root, 'reserve'));
-      if (!isReserveFreed || path.includes('partial-')) createSystemFault('ENOSPC')();
+test(
+  'a running follower reports a full disk, and catches up when there is space again',
+  { tags: 'slow', timeout: 60_000 },
+  async () => {
+    const { root, beforeSync } = await recordFsyncs();
+    const server = new SimulatedServer(createSeededRandom(1));
+    await backUp(root, server);
+    // A recent verification keeps the follower from starting a child process.
+    await updateVerificationRecord(root, (record) => ({ ...record, automaticStartedMs: Date.now() }));
+    const waitOptions = { timeout: 15_000 };
+    const readError = async () => (await readRunStatus(root))?.error;
+    const readOverview = async () => computeRecoveryOverview(await readManifest(root));
+    const events: string[] = [];
+    const abort = new AbortController();
+    const run = backUp(root, server, {
+      follow: true,
+      signal: abort.signal,
+      onEvent: ({ event }) => void events.push(event),
     });
-    server.write(3);
-    await expect.poll(async () => (await readError())?.message, waitOptions).toContain('ENOSPC');
-    expect(events).toContain('error');
+    try {
+      await expect.poll(() => events, waitOptions).toContain('synced');
+      // Deleting the reserve file frees enough space for the status, but not for the data.
+      let isReserveFreed = false;
+      beforeSync.mockImplementation((path) => {
+        isReserveFreed ||= !existsSync(join(root, 'reserve'));
+        if (!isReserveFreed || path.includes('partial-')) createSystemFault('ENOSPC')();
+      });
+      server.write(3);
+      await expect.poll(async () => (await readError())?.message, waitOptions).toContain('ENOSPC');
+      expect(events).toContain('error');
 
-    beforeSync.mockReset();
-    await expect.poll(readError, waitOptions).toBeNull();
-    await expect
-      .poll(readOverview, waitOptions)
-      .toMatchObject({ gaps: [], windows: [{ last: { zxid: server.lastZxid } }] });
-  } finally {
-    abort.abort();
-    await run;
-  }
-  expect((await run).state).toBe('stopped');
-}, 60_000);
+      beforeSync.mockReset();
+      await expect.poll(readError, waitOptions).toBeNull();
+      await expect
+        .poll(readOverview, waitOptions)
+        .toMatchObject({ gaps: [], windows: [{ last: { zxid: server.lastZxid } }] });
+    } finally {
+      abort.abort();
+      await run;
+    }
+    expect((await run).state).toBe('stopped');
+  },
+);

@@ -1,4 +1,5 @@
 /** Tests `serve --connections-from-env`, `connections import --replace` and `connections remove`, on real files. */
+// @module-tag slow
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

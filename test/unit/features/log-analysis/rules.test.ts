@@ -1,4 +1,4 @@
-/** The cause rules, on short logs that are written after Apache's sources. `real-failures.slow.test.ts` has real logs. */
+/** The cause rules, on short logs that are written after Apache's sources. `real-failures.test.ts` has real logs. */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -364,38 +364,42 @@ test('floods are counted in full, and hide neither a rare cause nor the one long
   expect(report.limitations.map(({ key }) => key)).toEqual(['logAnalysisLimitation.sampled']);
 });
 
-test('random sequences of messages give consistent reports that do not depend on the order of the inputs', () => {
-  const texts = [
-    ...FRAGMENTS.map(([, text]) => text),
-    ...PHRASES.slice(0, 30),
-    START,
-    LOOKING,
-    FOLLOWING,
-    LEADING,
-    QUORUM_LOST,
-    CONNECTED,
-    EXPIRED,
-    vote(1),
-    closed(2),
-  ];
-  for (let seed = 1; seed <= 25; seed++) {
-    const random = createSeededRandom(seed);
-    const logs = [1, 2, 3].map((myid) => {
-      let seconds = 0;
-      const isTimed = randomIntBelow(random, 4) > 0;
-      const draw = (): Entry => [
-        isTimed ? (seconds += randomIntBelow(random, 5) ** 4 / 2) : null,
-        texts[randomIntBelow(random, texts.length)] ?? '',
-      ];
-      return server(myid, ...Array.from({ length: 20 }, draw));
-    });
-    const report = analyse(...logs);
-    expect(JSON.parse(JSON.stringify(report)), `seed ${seed}`).toEqual(report);
-    expect(analyse(...createShuffledCopy(random, logs)).incidents, `seed ${seed}`).toEqual(report.incidents);
-    for (const { evidence, start, end } of report.incidents)
-      expect(evidence.length > 0 && (start ?? 0) <= (end ?? 0), `seed ${seed}`).toBe(true);
-  }
-});
+test(
+  'random sequences of messages give consistent reports that do not depend on the order of the inputs',
+  { tags: 'slow' },
+  () => {
+    const texts = [
+      ...FRAGMENTS.map(([, text]) => text),
+      ...PHRASES.slice(0, 30),
+      START,
+      LOOKING,
+      FOLLOWING,
+      LEADING,
+      QUORUM_LOST,
+      CONNECTED,
+      EXPIRED,
+      vote(1),
+      closed(2),
+    ];
+    for (let seed = 1; seed <= 25; seed++) {
+      const random = createSeededRandom(seed);
+      const logs = [1, 2, 3].map((myid) => {
+        let seconds = 0;
+        const isTimed = randomIntBelow(random, 4) > 0;
+        const draw = (): Entry => [
+          isTimed ? (seconds += randomIntBelow(random, 5) ** 4 / 2) : null,
+          texts[randomIntBelow(random, texts.length)] ?? '',
+        ];
+        return server(myid, ...Array.from({ length: 20 }, draw));
+      });
+      const report = analyse(...logs);
+      expect(JSON.parse(JSON.stringify(report)), `seed ${seed}`).toEqual(report);
+      expect(analyse(...createShuffledCopy(random, logs)).incidents, `seed ${seed}`).toEqual(report.incidents);
+      for (const { evidence, start, end } of report.incidents)
+        expect(evidence.length > 0 && (start ?? 0) <= (end ?? 0), `seed ${seed}`).toBe(true);
+    }
+  },
+);
 
 test('the reference lists every cause', () => {
   const page = readFileSync(new URL('../../../../docs/reference/log-analysis.md', import.meta.url), 'utf8');

@@ -273,7 +273,7 @@ describe('a support bundle', () => {
     expect(await readText(request.file)).toContain('LOOKING');
   });
 
-  test('gives the same verdict as its logs, also with replaced hosts', async () => {
+  test('gives the same verdict as its logs, also with replaced hosts', { tags: 'slow' }, async () => {
     const file = join(createTemporaryDirectory(), 'out.zip');
     const logs = join(import.meta.dirname, '../../../vectors/logs/slow-fsync_3.9.7.tar.gz');
     const { report } = await runCli(logs, file, 'y', true);
@@ -395,9 +395,13 @@ test.each([
   expect(files[0]?.name).toBe(`logs/zookeeper-zk-admin-server-${hidden}`);
 });
 
-test.each(['a.', 'password="', '://a:'])('a line with a megabyte of %j has its secret redacted', (unit) => {
-  const line = `x token=hunter2 ${unit.repeat(1_000_000 / unit.length)}`;
-  const hosts = new HostAliases();
-  hosts.learn(line, null);
-  expect(hosts.replaceInLine(redactLogText(line), null).slice(0, 18)).toBe('x token=[REDACTED]');
-});
+test.each(['a.', 'password="', '://a:'])(
+  'a line with a megabyte of %j has its secret redacted',
+  { tags: 'slow' },
+  (unit) => {
+    const line = `x token=hunter2 ${unit.repeat(1_000_000 / unit.length)}`;
+    const hosts = new HostAliases();
+    hosts.learn(line, null);
+    expect(hosts.replaceInLine(redactLogText(line), null).slice(0, 18)).toBe('x token=[REDACTED]');
+  },
+);

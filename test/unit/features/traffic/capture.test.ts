@@ -13,7 +13,7 @@ import { CaptureReader } from '#features/traffic/core/capture/capture-reader.ts'
 import { readPath } from '#features/traffic/core/capture/read-path.ts';
 import { reportMessages } from '#features/traffic/core/report-messages.ts';
 import { readCapture } from '#features/traffic/node/read-capture.ts';
-import { isSampleRun, pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
 import {
   ACK,
   FIN,
@@ -36,10 +36,7 @@ import {
 } from '#test/support/traffic/test-connection.ts';
 
 const REAL_CAPTURE = join(import.meta.dirname, '../../../vectors/traffic/java-client-3.8.0.pcap');
-const SEEDS = Array.from(
-  { length: pickValueForRegularOrSoakRun({ sample: 2, regular: 8, soak: 1_000 }) },
-  (_, seed) => seed,
-);
+const SEEDS = Array.from({ length: pickValueForRegularOrSoakRun({ regular: 8, soak: 1_000 }) }, (_, seed) => seed);
 const PASSWORD = 'SECRET-password!';
 const END_OF_MULTI = jute(-1, true, -1);
 
@@ -314,8 +311,10 @@ describe('connections', () => {
     expect(decoded.join()).toBe(paths.join());
   });
 
-  if (!isSampleRun)
-    test('when more clients take turns than the table holds, many stay and every request is matched', () => {
+  test(
+    'when more clients take turns than the table holds, many stay and every request is matched',
+    { tags: 'slow' },
+    () => {
       const connections = Array.from({ length: 20_000 }, (_, index) => {
         const connection = new TestConnection(1, [[10, 1, index >> 8, index & 255], 5]);
         for (let turn = 0; turn < 4; turn++) {
@@ -328,17 +327,17 @@ describe('connections', () => {
       const { lines, reader } = decode(turns);
       expect([lines.length, new Set(lines)]).toEqual([80_000, new Set([READ])]);
       expect(reader.statistics.connections).toBeLessThan(65_000);
-    });
+    },
+  );
 
-  if (!isSampleRun)
-    test('a flood of connections and of segments after gaps stays within the memory limit', () => {
-      const flood = Array.from({ length: 20_000 }, (_, index) => {
-        const connection = addReads(new TestConnection(1, [[10, 1, index >> 8, index & 255], 5]), 3);
-        return connection.segments.filter((__, position) => position !== 2);
-      });
-      const { lines, notes } = decode(flood.flat());
-      expect([lines.length, notes.includes('forgotten')]).toEqual([40_000, true]);
+  test('a flood of connections and of segments after gaps stays within the memory limit', { tags: 'slow' }, () => {
+    const flood = Array.from({ length: 20_000 }, (_, index) => {
+      const connection = addReads(new TestConnection(1, [[10, 1, index >> 8, index & 255], 5]), 3);
+      return connection.segments.filter((__, position) => position !== 2);
     });
+    const { lines, notes } = decode(flood.flat());
+    expect([lines.length, notes.includes('forgotten')]).toEqual([40_000, true]);
+  });
 });
 
 describe('properties', () => {

@@ -53,7 +53,7 @@ async function start(token = OWNER, viewerToken: string | null = VIEWER, publicU
   return { host, request, connect, logIn: (secret: string) => logInToWebHost(`${host.origin}/?token=${secret}`) };
 }
 
-test('of all routes, a viewer gets only the page and the checks', async () => {
+test('of all routes, a viewer gets only the page and the checks', { tags: 'slow' }, async () => {
   const { request, logIn } = await start();
   const viewer = await logIn(VIEWER);
   const served: string[] = [];
@@ -65,7 +65,7 @@ test('of all routes, a viewer gets only the page and the checks', async () => {
   expect(await request('/files?name=a.jsonl', await logIn(OWNER), 'POST')).toBe(200);
 });
 
-test('each token reaches its own backend, and their credentials cannot be mixed', async () => {
+test('each token reaches its own backend, and their credentials cannot be mixed', { tags: 'slow' }, async () => {
   const { connect, logIn } = await start();
   const owner = await logIn(OWNER);
   const viewer = await logIn(VIEWER);
@@ -82,17 +82,21 @@ test.each([
   [`${OWNER}2`, VIEWER, ['', 'viewer']],
   [OWNER, null, ['owner', '']],
   [VIEWER, OWNER, ['', '']],
-])('after a restart with the tokens %s and %s, the browsers reach %j', async (token, viewerToken, expected) => {
-  const { host, logIn } = await start();
-  const owner = await logIn(OWNER);
-  const viewer = await logIn(VIEWER);
-  const next = await start(token, viewerToken);
-  const move = ({ cookie, key }: WebHostCredentials) => ({
-    key,
-    cookie: cookie.replace(`-${host.port}=`, `-${next.host.port}=`),
-  });
-  expect([await next.connect(move(owner)), await next.connect(move(viewer))]).toEqual(expected);
-});
+])(
+  'after a restart with the tokens %s and %s, the browsers reach %j',
+  { tags: 'slow' },
+  async (token, viewerToken, expected) => {
+    const { host, logIn } = await start();
+    const owner = await logIn(OWNER);
+    const viewer = await logIn(VIEWER);
+    const next = await start(token, viewerToken);
+    const move = ({ cookie, key }: WebHostCredentials) => ({
+      key,
+      cookie: cookie.replace(`-${host.port}=`, `-${next.host.port}=`),
+    });
+    expect([await next.connect(move(owner)), await next.connect(move(viewer))]).toEqual(expected);
+  },
+);
 
 test('the view-only token must be as strong as the first, differ from it, and exist for --share', () => {
   const read = (token?: string) => readSuppliedTokens({ ZOOSCOPE_TOKEN: OWNER, ZOOSCOPE_VIEWER_TOKEN: token }, true);
@@ -141,29 +145,33 @@ test("the page loads of other viewers do not evict a viewer's entry code, which 
   expect((await sendHttpRequest(request)).status).toBe(401);
 });
 
-test("the proxy's header counts only on a page load, with the view-only token and the public host", async () => {
-  const { port } = (await start(OWNER, VIEWER, PUBLIC_URL)).host;
-  const withoutPublicUrl = (await start()).host.port;
-  for (const request of [
-    { headers: { 'x-zooscope-viewer-token': OWNER } },
-    { headers: { 'x-zooscope-viewer-token': `${VIEWER}0` } },
-    { headers: { host: 'localhost' } },
-    { headers: { host: 'localhost' }, port: withoutPublicUrl },
-    { headers: { accept: '*/*' } },
-    { headers: { 'sec-fetch-dest': 'iframe' } },
-    { method: 'POST' },
-    { path: '/session' },
-    { path: '/index.html' },
-    { path: '/?token=wrong' },
-  ]) {
-    const { status, headers } = await sendHttpRequest({
-      port,
-      ...request,
-      headers: { ...BY_PROXY, ...request.headers },
-    });
-    expect([status, headers['set-cookie']], JSON.stringify(request)).toEqual([401, undefined]);
-  }
-});
+test(
+  "the proxy's header counts only on a page load, with the view-only token and the public host",
+  { tags: 'slow' },
+  async () => {
+    const { port } = (await start(OWNER, VIEWER, PUBLIC_URL)).host;
+    const withoutPublicUrl = (await start()).host.port;
+    for (const request of [
+      { headers: { 'x-zooscope-viewer-token': OWNER } },
+      { headers: { 'x-zooscope-viewer-token': `${VIEWER}0` } },
+      { headers: { host: 'localhost' } },
+      { headers: { host: 'localhost' }, port: withoutPublicUrl },
+      { headers: { accept: '*/*' } },
+      { headers: { 'sec-fetch-dest': 'iframe' } },
+      { method: 'POST' },
+      { path: '/session' },
+      { path: '/index.html' },
+      { path: '/?token=wrong' },
+    ]) {
+      const { status, headers } = await sendHttpRequest({
+        port,
+        ...request,
+        headers: { ...BY_PROXY, ...request.headers },
+      });
+      expect([status, headers['set-cookie']], JSON.stringify(request)).toEqual([401, undefined]);
+    }
+  },
+);
 
 test('an owner signs in through that proxy for one browser session, and its header leaves the sign-in alone', async () => {
   const { port } = (await start(OWNER, VIEWER, PUBLIC_URL)).host;

@@ -206,14 +206,18 @@ echo 'error: unable to forward port because pod is not running' >&2; exit 1`;
   }
   const waitForNotice = () => vi.waitFor(() => expect(notices).not.toEqual([]), { timeout: 20_000 });
 
-  test('starts one plugin, and reaches every pod after the login', { timeout: 30_000 }, async ({ onTestFinished }) => {
-    const { token, results } = dialAll(onTestFinished);
-    await waitForNotice();
-    writeFileSync(token, '');
-    expect(await results).toEqual(Array(3).fill('PodUnreachable'));
-    expect([notices.length, listOpen()]).toEqual([1, []]);
-    expect(readFileSync(`${token}.logins`, 'utf8')).toMatch(/^code \d+\n$/);
-  });
+  test(
+    'starts one plugin, and reaches every pod after the login',
+    { tags: 'slow', timeout: 30_000 },
+    async ({ onTestFinished }) => {
+      const { token, results } = dialAll(onTestFinished);
+      await waitForNotice();
+      writeFileSync(token, '');
+      expect(await results).toEqual(Array(3).fill('PodUnreachable'));
+      expect([notices.length, listOpen()]).toEqual([1, []]);
+      expect(readFileSync(`${token}.logins`, 'utf8')).toMatch(/^code \d+\n$/);
+    },
+  );
 
   test('does not wait for a pod that never responds', { timeout: 30_000 }, async ({ onTestFinished }) => {
     const { token, dial } = dialAll(onTestFinished, []);

@@ -100,7 +100,7 @@ describe('the vault with a keychain', () => {
     expect(listFiles()).toHaveLength(1);
   });
 
-  test('loses no concurrent write, and leaves one file and one key', async () => {
+  test('loses no concurrent write, and leaves one file and one key', { tags: 'slow' }, async () => {
     const keychain = new FakeKeychain();
     const vaults = Array.from({ length: 4 }, () => open({ keychains: [keychain] }));
     await Promise.all(

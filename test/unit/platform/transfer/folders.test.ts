@@ -67,21 +67,25 @@ describe('an export to a folder', () => {
     });
   });
 
-  test.each([1, 2, 3])('keeps any name, in files that every system allows (seed %i)', async (seed) => {
-    const random = createSeededRandom(seed);
-    const paths = ['/src', ...HARD_NAMES.map((name) => `/src/${name}`)];
-    for (let n = 0; n < 100; n++)
-      paths.push(`${paths[randomIntBelow(random, 12)]}/${HARD_NAMES[randomIntBelow(random, HARD_NAMES.length)]}`);
-    for (const path of new Set(paths)) ensemble.put(path, path);
-    await exportFolder();
-    expect(readdirSync(home)).toEqual(['conf']);
-    const files = Object.keys(readFiles());
-    expect(files.filter((file) => findWindowsNameProblem(file) !== null || /\\|\.git/i.test(file))).toEqual([]);
-    expect(new Set(files.map((file) => file.normalize('NFD').toUpperCase())).size).toBe(files.length);
-    expect(files).toEqual(expect.arrayContaining(['%2F', '100%', '配置']));
-    await importFolder('/copy');
-    expect(readZnodes('/copy')).toEqual(readZnodes('/src'));
-  });
+  test.each([1, 2, 3])(
+    'keeps any name, in files that every system allows (seed %i)',
+    { tags: 'slow' },
+    async (seed) => {
+      const random = createSeededRandom(seed);
+      const paths = ['/src', ...HARD_NAMES.map((name) => `/src/${name}`)];
+      for (let n = 0; n < 100; n++)
+        paths.push(`${paths[randomIntBelow(random, 12)]}/${HARD_NAMES[randomIntBelow(random, HARD_NAMES.length)]}`);
+      for (const path of new Set(paths)) ensemble.put(path, path);
+      await exportFolder();
+      expect(readdirSync(home)).toEqual(['conf']);
+      const files = Object.keys(readFiles());
+      expect(files.filter((file) => findWindowsNameProblem(file) !== null || /\\|\.git/i.test(file))).toEqual([]);
+      expect(new Set(files.map((file) => file.normalize('NFD').toUpperCase())).size).toBe(files.length);
+      expect(files).toEqual(expect.arrayContaining(['%2F', '100%', '配置']));
+      await importFolder('/copy');
+      expect(readZnodes('/copy')).toEqual(readZnodes('/src'));
+    },
+  );
 
   test('changes an existing folder only on request, and keeps the files of git', async () => {
     putZnodes({ '/src': '', '/src/a': 'new', '/src/b': '', '/src/b/c': 'new' });

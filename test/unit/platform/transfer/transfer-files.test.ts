@@ -87,7 +87,7 @@ describe.each(compressions)('an export file with compression %s', (compression) 
     expect(areBytesEqual(await readAll(createFileExportInput(file).chunks()), concatBytes(chunks))).toBe(true);
   });
 
-  test('can resume at any checkpointed byte, even if the end of the file is damaged', async () => {
+  test('can resume at any checkpointed byte, even if the end of the file is damaged', { tags: 'slow' }, async () => {
     const random = createSeededRandom(1);
     const first = createRandomBytes(2_500_000);
     for (let round = 0; round < 6; round++) {

@@ -68,7 +68,7 @@ describe('a torn write', () => {
 });
 
 describe('corruption that is not a torn write', () => {
-  test.each([3, 18, 19])('is detected for a flipped bit in any byte of entry %i', (entry) => {
+  test.each([3, 18, 19])('is detected for a flipped bit in any byte of entry %i', { tags: 'slow' }, (entry) => {
     for (let byte = at(entry); byte < at(entry + 1); byte++) {
       const bytes = buildLog();
       bytes[byte] = (bytes[byte] as number) ^ 0x10;

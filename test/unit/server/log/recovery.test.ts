@@ -23,7 +23,6 @@ import {
   createTestDataDir,
   type TestDataDir,
 } from './test-data-dir.ts';
-import { isSampleRun } from '#test/support/soak.ts';
 
 const runRecovery = (disk: MemoryDisk, trustEmpty = false): Promise<RecoveryResult<ZkDatabase>> =>
   recoverFromDataDir(disk, { newTarget: createTestDatabase, codecs: snapshotCodecs, trustEmpty });
@@ -55,8 +54,10 @@ describe('recovery from a new data directory', () => {
 });
 
 describe('recovery from a torn log tail', () => {
-  if (!isSampleRun)
-    test('keeps all complete transactions when the log is truncated at any byte of the last three entries', async () => {
+  test(
+    'keeps all complete transactions when the log is truncated at any byte of the last three entries',
+    { tags: 'slow' },
+    async () => {
       const written = await createTestDataDir(40);
       const bytes = getMemoryDiskFileBytes(written.disk, 'log.1');
       const entries = [...parseInMemoryLog('log.1', bytes)];
@@ -74,7 +75,8 @@ describe('recovery from a torn log tail', () => {
         }
         if (length > (entries[39]?.end ?? 0) + 20) break;
       }
-    });
+    },
+  );
 
   test('lets the log continue in a new file', async () => {
     const written = await createTestDataDir(10);
@@ -345,7 +347,7 @@ describe('writeSnapshot on a failing disk', () => {
 });
 
 describe('recovery after random corruption', () => {
-  test.each([1, 2, 3])('returns a valid state or throws StorageError (seed %i)', async (seed) => {
+  test.each([1, 2, 3])('returns a valid state or throws StorageError (seed %i)', { tags: 'slow' }, async (seed) => {
     const random = createSeededRandom(seed);
     const written = await createTestDataDir(60, seed);
     await putSnapshot(written.disk, stateAfter(written, 30));

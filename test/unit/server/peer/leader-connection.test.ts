@@ -73,7 +73,7 @@ function* splitIntoChunks(bytes: Uint8Array, size: number): Iterable<Uint8Array>
   for (let at = 0; at < bytes.length; at += size) yield bytes.slice(at, at + size);
 }
 
-test('a snapshot completes with its last byte for any value size and chunk size', async () => {
+test('a snapshot completes with its last byte for any value size and chunk size', { tags: 'slow' }, async () => {
   for (const dataBytesMax of [10, 1_000, 100_000, 1_000_000]) {
     const database = createDatabase();
     const maker = new RandomTxnGenerator(createSeededRandom(dataBytesMax), database.tree, {

@@ -75,20 +75,24 @@ describe('truncation', () => {
     );
   });
 
-  test('is refused without changes if every snapshot is newer, and the log stays writable', async () => {
-    const { disk, database } = await createTestDataDir(10);
-    await disk.writeAtomically(formatSnapshotFileName(10n), serializeSnapshotFile(database.snapshot()));
-    await disk.remove('snapshot.0');
-    const { stored } = await openDatabase(disk);
-    const before = [...disk.files.keys()];
-    expect(await stored.truncate(7n)).toBe(false);
-    expect([...disk.files.keys()]).toEqual(before);
-    expect(stored.lastLogged).toBe(10n);
-    stored.append(createErrorTxn(11n));
-    await stored.waitUntilDurable();
-    await stored.close();
-    expect((await openDatabase(disk)).stored.lastLogged).toBe(11n);
-  });
+  test(
+    'is refused without changes if every snapshot is newer, and the log stays writable',
+    { tags: 'slow' },
+    async () => {
+      const { disk, database } = await createTestDataDir(10);
+      await disk.writeAtomically(formatSnapshotFileName(10n), serializeSnapshotFile(database.snapshot()));
+      await disk.remove('snapshot.0');
+      const { stored } = await openDatabase(disk);
+      const before = [...disk.files.keys()];
+      expect(await stored.truncate(7n)).toBe(false);
+      expect([...disk.files.keys()]).toEqual(before);
+      expect(stored.lastLogged).toBe(10n);
+      stored.append(createErrorTxn(11n));
+      await stored.waitUntilDurable();
+      await stored.close();
+      expect((await openDatabase(disk)).stored.lastLogged).toBe(11n);
+    },
+  );
 
   test('deletes a fuzzy snapshot that contains transactions after the zxid', async () => {
     const { disk, database, step, log } = await createTestDataDir(5);
@@ -103,7 +107,7 @@ describe('truncation', () => {
     expect([...disk.files.keys()].filter((name) => name.startsWith('snapshot.'))).toEqual(['snapshot.0']);
   });
 
-  test('accepts the start of an epoch, which is not a transaction', async () => {
+  test('accepts the start of an epoch, which is not a transaction', { tags: 'slow' }, async () => {
     const disk = createMemoryDisk();
     const { stored } = await openDatabase(disk);
     stored.append(createErrorTxn(makeZxid(1, 1)));
@@ -142,7 +146,7 @@ describe('truncation', () => {
     expect(stored.lastLogged).toBe(3n);
   });
 
-  test('is refused without changes inside a log gap left by a snapshot from the leader', async () => {
+  test('is refused without changes inside a log gap left by a snapshot from the leader', { tags: 'slow' }, async () => {
     const { disk } = await createTestDataDir(5);
     const { stored } = await openDatabase(disk);
     const tree = createTestDatabase();
@@ -191,7 +195,7 @@ describe('the log used to sync a learner', () => {
     expect(stored.committed.txns.map(({ header }) => header.zxid)).toEqual([7n, 8n, 9n]);
   });
 
-  test('is not read across a gap left by a snapshot from the leader', async () => {
+  test('is not read across a gap left by a snapshot from the leader', { tags: 'slow' }, async () => {
     const { disk } = await createTestDataDir(5);
     const { stored } = await openDatabase(disk);
     const tree = createTestDatabase();

@@ -176,7 +176,7 @@ describe('a quorum', () => {
     expect(verifier.hasQuorum(toSids(2))).toBe(false);
   });
 
-  test('always intersects every other quorum, for any groups and weights', () => {
+  test('always intersects every other quorum, for any groups and weights', { tags: 'slow' }, () => {
     for (let seed = 1; seed <= 200; seed++) {
       const random = createSeededRandom(seed);
       const sids = Array.from({ length: 3 + randomIntBelow(random, 5) }, (_, i) => BigInt(i + 1));

@@ -17,7 +17,7 @@ const OPS = [
 ];
 
 describe.each([1, 2, 3])('the server with random input (seed %i)', (seed) => {
-  test('keeps serving other clients and recovers the same tree after a restart', async () => {
+  test('keeps serving other clients and recovers the same tree after a restart', { tags: 'slow' }, async () => {
     const random = createSeededRandom(seed);
     const pick = <T>(items: readonly T[]): T => items[randomIntBelow(random, items.length)] as T;
     const bytes = (maxLength: number): Buffer =>

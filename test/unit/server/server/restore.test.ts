@@ -100,7 +100,7 @@ describe('restore', () => {
     await next.server.stop();
   });
 
-  test('leaves either the old or the new state after a power failure at any point', async () => {
+  test('leaves either the old or the new state after a power failure at any point', { tags: 'slow' }, async () => {
     const snapshot = await createSnapshot();
     const seen = new Set<string>();
     for (let turns = 0; turns < 60; turns++) {

@@ -173,37 +173,45 @@ describe('the timeline', () => {
 });
 
 describe('the limits', () => {
-  test('busy clients lose their own oldest events behind a gap, and a quiet client loses none', async () => {
-    const { harness, readAll } = await start();
-    const quiet = await harness.join();
-    await quiet.request(OpCode.exists, read('/quiet'));
-    const busy = [];
-    for (let count = 0; count < 8; count++) busy.push(await harness.join());
-    const toPath = (at: number): string => `/${'p'.repeat(1_000)}${at}`;
-    for (const client of busy) for (let at = 0; at < 1_000; at++) client.sendRequest(OpCode.exists, read(toPath(at)));
+  test(
+    'busy clients lose their own oldest events behind a gap, and a quiet client loses none',
+    { tags: 'slow' },
+    async () => {
+      const { harness, readAll } = await start();
+      const quiet = await harness.join();
+      await quiet.request(OpCode.exists, read('/quiet'));
+      const busy = [];
+      for (let count = 0; count < 8; count++) busy.push(await harness.join());
+      const toPath = (at: number): string => `/${'p'.repeat(1_000)}${at}`;
+      for (const client of busy) for (let at = 0; at < 1_000; at++) client.sendRequest(OpCode.exists, read(toPath(at)));
 
-    expect((await readAll(quiet.sessionId)).events).toMatchObject([{ kind: 'connected' }, { path: '/quiet' }]);
-    for (const { sessionId } of busy) {
-      const [gap, ...kept] = (await readAll(sessionId)).events;
-      expect(gap).toMatchObject({ kind: 'gap', reason: 'evicted', session: sessionId });
-      expect(kept.length).toBeGreaterThan(500);
-      expect(kept.map((event) => 'path' in event && event.path)).toEqual(
-        kept.map((_, at) => toPath(1_000 - kept.length + at)),
-      );
-    }
-  });
+      expect((await readAll(quiet.sessionId)).events).toMatchObject([{ kind: 'connected' }, { path: '/quiet' }]);
+      for (const { sessionId } of busy) {
+        const [gap, ...kept] = (await readAll(sessionId)).events;
+        expect(gap).toMatchObject({ kind: 'gap', reason: 'evicted', session: sessionId });
+        expect(kept.length).toBeGreaterThan(500);
+        expect(kept.map((event) => 'path' in event && event.path)).toEqual(
+          kept.map((_, at) => toPath(1_000 - kept.length + at)),
+        );
+      }
+    },
+  );
 
-  test('pages of interleaved sessions hold each event once and in order, and a cursor continues after them', async () => {
-    const { harness, readAll } = await start();
-    const clients = [await harness.join(), await harness.join(), await harness.join()];
-    const { cursor } = await readAll(null);
-    const paths = Array.from({ length: 7_000 }, (_, at) => `/${at}`);
-    paths.forEach((path, at) => clients[at % 3]?.sendRequest(OpCode.exists, read(path)));
+  test(
+    'pages of interleaved sessions hold each event once and in order, and a cursor continues after them',
+    { tags: 'slow' },
+    async () => {
+      const { harness, readAll } = await start();
+      const clients = [await harness.join(), await harness.join(), await harness.join()];
+      const { cursor } = await readAll(null);
+      const paths = Array.from({ length: 7_000 }, (_, at) => `/${at}`);
+      paths.forEach((path, at) => clients[at % 3]?.sendRequest(OpCode.exists, read(path)));
 
-    const next = await readAll(null, cursor);
-    expect(next.events.map((event) => 'path' in event && event.path)).toEqual(paths);
-    expect((await readAll(null, next.cursor)).events).toEqual([]);
-  });
+      const next = await readAll(null, cursor);
+      expect(next.events.map((event) => 'path' in event && event.path)).toEqual(paths);
+      expect((await readAll(null, next.cursor)).events).toEqual([]);
+    },
+  );
 
   test('many short sessions push out each other behind a gap, but not one that had an ephemeral znode', async () => {
     const { harness, ensemble, readAll } = await start();

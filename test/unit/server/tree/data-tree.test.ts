@@ -261,7 +261,7 @@ describe('DataTree memory handling', () => {
     expect(tree.node('/a')?.data?.every((byte) => byte === 2)).toBe(true);
   });
 
-  test('reuses the memory of deleted znodes', () => {
+  test('reuses the memory of deleted znodes', { tags: 'slow' }, () => {
     const tree = createTree();
     const round = (): void => {
       for (let i = 0; i < 3000; i++) tree.apply(txn(create(`/n${i}`, { data: new Uint8Array(i % 1500) })));

@@ -137,7 +137,7 @@ describe('the composed app', () => {
     expect(await api.call('app.info', {})).toMatchObject({ startProfileId: null });
   });
 
-  test('starts with no connection if the first-run local server fails to start', async () => {
+  test('starts with no connection if the first-run local server fails to start', { tags: 'slow' }, async () => {
     const app = await compose();
     await app.selectStartupTarget(null);
     expect(await connectApi(app).call('app.info', {})).toMatchObject({ startProfileId: null });

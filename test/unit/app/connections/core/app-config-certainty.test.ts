@@ -221,45 +221,49 @@ test.each([
   expect(parse(text).ensembles).toMatchObject([{ unusedSecurity }]);
 });
 
-test('in random files, only known keys are definite, whatever the syntax, encoding and line ending', () => {
-  const random = createSeededRandom(72);
-  const pick = <T>(items: readonly T[]): T => items[randomIntBelow(random, items.length)] as T;
-  const otherKeys = ['spark.driver.host', 'db.url', 'bootstrap.servers', 'redis.nodes', 'app.name', 'http.proxy'];
-  const otherValues = ['192.0.2.5', 'db.corp.test:5432', 'a.test:2181,b.test:2181', 'orders', 'org.example.Main'];
-  const syntaxes: [string, (key: string, value: string) => string, string][] = [
-    ['# é', (key, value) => `${key}=${value}`, ''],
-    ['# é', (key, value) => `${key}   ${value}`, ''],
-    ['# é', (key, value) => `${key}: "${value}"`, ''],
-    ['@echo off', (key, value) => `set "${key.toUpperCase().replaceAll('.', '_')}=${value}"`, ''],
-    ['{', (key, value) => `  "${key}": "${value}",`, '"é": 1}'],
-    ['<c>', (key, value) => `<property><name>${key}</name><value>${value}</value></property>`, '</c>'],
-  ];
-  const encoders = [
-    (text: string) => Buffer.from(text),
-    (text: string) => Buffer.from(text, 'latin1'),
-    (text: string) => Buffer.from(`\ufeff${text}`),
-    (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le'),
-    (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
-  ];
-  for (let round = 0; round < 300; round++) {
-    const [head, format, tail] = pick(syntaxes);
-    const lines = Array.from({ length: 1 + randomIntBelow(random, 4) }, () =>
-      format(pick(otherKeys), pick(otherValues)),
-    );
-    const [key, kind] = pick([
-      ['zookeeper.connect', 'found'],
-      ['shop.zk.cluster', 'candidates'],
-      ['shop.db.cluster', 'nothingFound'],
-    ] as const);
-    const at = randomIntBelow(random, lines.length + 1);
-    lines.splice(at, 0, format(key, 'zk1.test:2182'));
-    const text = [head, ...lines, tail].join(pick(['\n', '\r\n', '\r']));
-    const ensembles = [{ connectString: 'zk1.test:2182', line: at + 2 }];
-    expect(parseAppConfigFile('app.conf', pick(encoders)(text)), text).toMatchObject(
-      kind === 'nothingFound' ? { kind } : { kind, ensembles },
-    );
-  }
-});
+test(
+  'in random files, only known keys are definite, whatever the syntax, encoding and line ending',
+  { tags: 'slow' },
+  () => {
+    const random = createSeededRandom(72);
+    const pick = <T>(items: readonly T[]): T => items[randomIntBelow(random, items.length)] as T;
+    const otherKeys = ['spark.driver.host', 'db.url', 'bootstrap.servers', 'redis.nodes', 'app.name', 'http.proxy'];
+    const otherValues = ['192.0.2.5', 'db.corp.test:5432', 'a.test:2181,b.test:2181', 'orders', 'org.example.Main'];
+    const syntaxes: [string, (key: string, value: string) => string, string][] = [
+      ['# é', (key, value) => `${key}=${value}`, ''],
+      ['# é', (key, value) => `${key}   ${value}`, ''],
+      ['# é', (key, value) => `${key}: "${value}"`, ''],
+      ['@echo off', (key, value) => `set "${key.toUpperCase().replaceAll('.', '_')}=${value}"`, ''],
+      ['{', (key, value) => `  "${key}": "${value}",`, '"é": 1}'],
+      ['<c>', (key, value) => `<property><name>${key}</name><value>${value}</value></property>`, '</c>'],
+    ];
+    const encoders = [
+      (text: string) => Buffer.from(text),
+      (text: string) => Buffer.from(text, 'latin1'),
+      (text: string) => Buffer.from(`\ufeff${text}`),
+      (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le'),
+      (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
+    ];
+    for (let round = 0; round < 300; round++) {
+      const [head, format, tail] = pick(syntaxes);
+      const lines = Array.from({ length: 1 + randomIntBelow(random, 4) }, () =>
+        format(pick(otherKeys), pick(otherValues)),
+      );
+      const [key, kind] = pick([
+        ['zookeeper.connect', 'found'],
+        ['shop.zk.cluster', 'candidates'],
+        ['shop.db.cluster', 'nothingFound'],
+      ] as const);
+      const at = randomIntBelow(random, lines.length + 1);
+      lines.splice(at, 0, format(key, 'zk1.test:2182'));
+      const text = [head, ...lines, tail].join(pick(['\n', '\r\n', '\r']));
+      const ensembles = [{ connectString: 'zk1.test:2182', line: at + 2 }];
+      expect(parseAppConfigFile('app.conf', pick(encoders)(text)), text).toMatchObject(
+        kind === 'nothingFound' ? { kind } : { kind, ensembles },
+      );
+    }
+  },
+);
 
 describe('an address in YAML', () => {
   const ADDRESS = 'dubbo:\n  registry:\n    address: zookeeper://zk1.test:2181\n';

@@ -425,7 +425,7 @@ describe('a pasted jaas.conf', () => {
   });
 });
 
-test('servers extracted from random text always form a valid connect string', () => {
+test('servers extracted from random text always form a valid connect string', { tags: 'slow' }, () => {
   const random = createSeededRandom(11);
   const fragments = [
     'zk1',
@@ -466,7 +466,7 @@ test('servers extracted from random text always form a valid connect string', ()
   expect(taken).toBeGreaterThan(rounds / 40);
 });
 
-test('a long file is parsed in linear time', () => {
+test('a long file is parsed in linear time', { tags: 'slow' }, () => {
   const text = `${'some.setting=value with words\n'.repeat(50_000)}zookeeper.connect=zk:2181`;
   expect(parseFirst(text)).toMatchObject({ connectString: 'zk:2181', ignored: 50_000 });
 });

@@ -74,20 +74,24 @@ async function recordEdit(journal = startCommand(), data = new Uint8Array(3)): P
 const listIds = async (): Promise<string[]> =>
   (await startCommand().operations()).map(({ operationId }) => operationId).reverse();
 
-test('commands read a full index once in many edits, and then evict the oldest entries that are not running', async () => {
-  fillIndex(MAX_HISTORY_OPERATIONS);
-  const lock = await createHistoryLocks(home).acquire(getUndoId({ operationId: toId(0) }));
+test(
+  'commands read a full index once in many edits, and then evict the oldest entries that are not running',
+  { tags: 'slow' },
+  async () => {
+    fillIndex(MAX_HISTORY_OPERATIONS);
+    const lock = await createHistoryLocks(home).acquire(getUndoId({ operationId: toId(0) }));
 
-  const added: string[] = [];
-  while (indexReads < 2 && added.length < 100) added.push(await recordEdit());
-  const ids = await listIds();
-  await lock?.release();
+    const added: string[] = [];
+    while (indexReads < 2 && added.length < 100) added.push(await recordEdit());
+    const ids = await listIds();
+    await lock?.release();
 
-  expect(added.length).toBeGreaterThan(50);
-  expect(ids).toHaveLength(MAX_HISTORY_OPERATIONS);
-  expect(ids.slice(0, 2)).toEqual([toId(0), toId(added.length + 1)]);
-  expect(ids.slice(-added.length)).toEqual(added);
-});
+    expect(added.length).toBeGreaterThan(50);
+    expect(ids).toHaveLength(MAX_HISTORY_OPERATIONS);
+    expect(ids.slice(0, 2)).toEqual([toId(0), toId(added.length + 1)]);
+    expect(ids.slice(-added.length)).toEqual(added);
+  },
+);
 
 test('the edit that exceeds the size limit evicts at once', async () => {
   const bytesMax = 200 * 10_000 + 1_000_000;

@@ -111,7 +111,7 @@ test('operations are listed newest first with their entries, and an empty operat
   expect((await readEntries(reopened, first.operationId)).map(({ path }) => path)).toEqual(['/a', '/a/b', '/a/c']);
 });
 
-test('a discarded entry is removed from an operation of any size', async () => {
+test('a discarded entry is removed from an operation of any size', { tags: 'slow' }, async () => {
   const folder = createInMemoryLogFolder();
   const { journal } = openJournal(folder);
   const operation = await journal.beginOperation(operationInfo);
@@ -212,7 +212,7 @@ test('clearing a reopened journal removes every operation except a running one',
   expect(await readEntries(journal, running.operationId)).toHaveLength(1);
 });
 
-test('the index file is compacted and stays bounded', async () => {
+test('the index file is compacted and stays bounded', { tags: 'slow' }, async () => {
   const folder = createInMemoryLogFolder();
   const { journal } = openJournal(folder);
   for (let i = 0; i < 1_200; i++) {

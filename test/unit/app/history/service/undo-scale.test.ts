@@ -102,7 +102,7 @@ test.each([
   expect(requests).toBe(paths.length + 1);
 });
 
-test('a large undo recreates znodes in multis, and can itself be undone', async () => {
+test('a large undo recreates znodes in multis, and can itself be undone', { tags: 'slow' }, async () => {
   const { operationId, undo } = await deleteRecorded(widePaths(3_000));
   const first = await undo(operationId);
   expect(first.counts.create).toBe(3_000);
@@ -110,7 +110,7 @@ test('a large undo recreates znodes in multis, and can itself be undone', async 
   expect((await undo(first.operationId)).counts.remove).toBe(3_000);
 });
 
-test('a large undo reads and removes znodes in batches, and saves their values', async () => {
+test('a large undo reads and removes znodes in batches, and saves their values', { tags: 'slow' }, async () => {
   const { ensemble, operationId, undo } = await deleteRecorded(widePaths(2_000));
   const recreation = await undo(operationId);
   const before = ensemble.dump('/a');
@@ -125,20 +125,24 @@ test('a large undo reads and removes znodes in batches, and saves their values',
   expect(ensemble.dump('/a')).toEqual(before);
 });
 
-test('a znode that changes between its read and a batched delete stays, and the others are removed', async () => {
-  const { ensemble, operationId, undo } = await deleteRecorded(widePaths(1_500));
-  const recreation = await undo(operationId);
-  let changedPath = '';
-  ensemble.fault = (operation, path) => {
-    if (operation === 'multi' && changedPath === '') ensemble.set((changedPath = path), Uint8Array.of(1));
-    return null;
-  };
+test(
+  'a znode that changes between its read and a batched delete stays, and the others are removed',
+  { tags: 'slow' },
+  async () => {
+    const { ensemble, operationId, undo } = await deleteRecorded(widePaths(1_500));
+    const recreation = await undo(operationId);
+    let changedPath = '';
+    ensemble.fault = (operation, path) => {
+      if (operation === 'multi' && changedPath === '') ensemble.set((changedPath = path), Uint8Array.of(1));
+      return null;
+    };
 
-  expect((await undo(recreation.operationId)).counts).toMatchObject({ remove: 1_498, leave: 2, fail: 0 });
-  expect(ensemble.node(changedPath).data).toEqual(Uint8Array.of(1));
-});
+    expect((await undo(recreation.operationId)).counts).toMatchObject({ remove: 1_498, leave: 2, fail: 0 });
+    expect(ensemble.node(changedPath).data).toEqual(Uint8Array.of(1));
+  },
+);
 
-test('a conflict inside a multi skips only the conflicting znode', async () => {
+test('a conflict inside a multi skips only the conflicting znode', { tags: 'slow' }, async () => {
   const { ensemble, operationId, undo } = await deleteRecorded(widePaths(2_000));
   ensemble.put('/a', 'value');
   ensemble.put('/a/900', 'written by another client');

@@ -27,42 +27,46 @@ test.each([
   expect(await identifyCurrentZnode(image, image, () => Promise.resolve([]))).toMatchObject({ identity });
 });
 
-test('the undo of a move keeps the copy if the original is damaged after planning, and ends its operation', async () => {
-  const keeper = new FakeTransferEnsemble(createSeededRandom(3));
-  const folder = createInMemoryLogFolder();
-  const journal = new UndoJournal({
-    folder,
-    base64: tools.base64,
-    clock: createFakeClock(),
-    random: createSeededRandom(4),
-    logger: silentLogger,
-    onChanged: () => undefined,
-    onForgotten: () => undefined,
-  });
-  const origin = { ensemble: 'e', profileId: 'p', path: '/' };
-  const source = keeper.source();
-  // These values exceed what a plan keeps in memory, so the job reads the file again.
-  keeper.put('/a', '/a');
-  for (const name of ['x', ...'abcdefghijklmnopqrst']) keeper.put(`/a/${name}`, 'v'.repeat(900_000));
-  const move = await journal.beginOperation({ ...origin, kind: 'transfer', job: 'move' });
-  const from = createLiveEnsembleSubtreeRef(source, '/a');
-  const to = createLiveEnsembleSubtreeRef(source, '/b');
-  await runTransferJob({ kind: 'move', from, to, policy: 'stop' }, {}, { before: move });
-  await move.end();
-  const { operationId } = move;
-  const observer: UndoDetailsListener = {
-    onPlan() {
-      const lines = folder.files.get(`${operationId}.log`) as string[];
-      lines[lines.findIndex((line) => line.includes('"/a/x"'))] = 'damaged';
-    },
-  };
-  const own = await journal.beginOperation({ ...origin, kind: 'undo' });
-  const items: JobNodeResult[] = [];
-  const { failure } = await createUndoJob(
-    { journal, operationId, path: '/', indexes: null, conflicts: 'leave', allowsPartial: false, own, source },
-    { clock: nodeJsClock, tools, observer, onItems: (batch) => items.push(...batch), onProgress: () => undefined },
-  ).run();
-  expect([failure?.code, items.filter(({ action }) => action === 'remove')]).toEqual(['HistoryDamaged', []]);
-  expect(keeper.nodes.has('/b/x')).toBe(true);
-  expect((await journal.operations()).filter(({ state }) => state === 'kept')).toEqual([]);
-});
+test(
+  'the undo of a move keeps the copy if the original is damaged after planning, and ends its operation',
+  { tags: 'slow' },
+  async () => {
+    const keeper = new FakeTransferEnsemble(createSeededRandom(3));
+    const folder = createInMemoryLogFolder();
+    const journal = new UndoJournal({
+      folder,
+      base64: tools.base64,
+      clock: createFakeClock(),
+      random: createSeededRandom(4),
+      logger: silentLogger,
+      onChanged: () => undefined,
+      onForgotten: () => undefined,
+    });
+    const origin = { ensemble: 'e', profileId: 'p', path: '/' };
+    const source = keeper.source();
+    // These values exceed what a plan keeps in memory, so the job reads the file again.
+    keeper.put('/a', '/a');
+    for (const name of ['x', ...'abcdefghijklmnopqrst']) keeper.put(`/a/${name}`, 'v'.repeat(900_000));
+    const move = await journal.beginOperation({ ...origin, kind: 'transfer', job: 'move' });
+    const from = createLiveEnsembleSubtreeRef(source, '/a');
+    const to = createLiveEnsembleSubtreeRef(source, '/b');
+    await runTransferJob({ kind: 'move', from, to, policy: 'stop' }, {}, { before: move });
+    await move.end();
+    const { operationId } = move;
+    const observer: UndoDetailsListener = {
+      onPlan() {
+        const lines = folder.files.get(`${operationId}.log`) as string[];
+        lines[lines.findIndex((line) => line.includes('"/a/x"'))] = 'damaged';
+      },
+    };
+    const own = await journal.beginOperation({ ...origin, kind: 'undo' });
+    const items: JobNodeResult[] = [];
+    const { failure } = await createUndoJob(
+      { journal, operationId, path: '/', indexes: null, conflicts: 'leave', allowsPartial: false, own, source },
+      { clock: nodeJsClock, tools, observer, onItems: (batch) => items.push(...batch), onProgress: () => undefined },
+    ).run();
+    expect([failure?.code, items.filter(({ action }) => action === 'remove')]).toEqual(['HistoryDamaged', []]);
+    expect(keeper.nodes.has('/b/x')).toBe(true);
+    expect((await journal.operations()).filter(({ state }) => state === 'kept')).toEqual([]);
+  },
+);

@@ -35,7 +35,7 @@ test.each(['no', '010', '~', ' x ', 'a: b # c', '', 'one\n  two\n\n', '"q"'])(
   },
 );
 
-test('a plan with too many znodes is refused', () => {
+test('a plan with too many znodes is refused', { tags: 'slow' }, () => {
   const znodes = Array.from({ length: MAX_PLAN_ZNODES + 1 }, (_, at) => ({
     path: `/${at}`,
     action: 'delete' as const,

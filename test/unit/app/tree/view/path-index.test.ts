@@ -59,7 +59,7 @@ test('a removed znode loses its descendants, and a child that is listed again ke
   expect([index.has('/a/x/1'), index.has('/a/y/1')]).toEqual([true, false]);
 });
 
-test('a list beyond a limit keeps the first paths, and says so', () => {
+test('a list beyond a limit keeps the first paths, and says so', { tags: 'slow' }, () => {
   const paths = Array.from({ length: MAX_PACKED_PATHS }, (_, n) => `/${n}`);
   expect(createIndex(paths).isTruncated).toBe(false);
   const index = createIndex([...paths, '/last']);

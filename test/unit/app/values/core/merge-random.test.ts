@@ -2,6 +2,7 @@
  * Merges random edits, and checks each accepted result against an oracle that shares no code with the merge. The oracle
  * knows what the merge has to guess: every entry has a hidden identity, which survives changes and moves.
  */
+// @module-tag slow
 
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
 import { expect, test } from 'vitest';
@@ -10,7 +11,7 @@ import { mergeText } from '#app/values/core/merge-text.ts';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
 import { pickValueForRegularOrSoakRun } from '../../../../support/soak.ts';
 
-const ROUNDS = pickValueForRegularOrSoakRun({ sample: 40, regular: 300, soak: 3_000 });
+const ROUNDS = pickValueForRegularOrSoakRun({ regular: 300, soak: 3_000 });
 
 type Pick = (below: number) => number;
 /** A list of scalars is one setting. */

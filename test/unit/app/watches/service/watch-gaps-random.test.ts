@@ -1,4 +1,5 @@
 /** Checks the feed against the server's own tree, over random writes and outages. The test title names the seed. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
@@ -8,7 +9,7 @@ import { openGapFixture, OUTAGES, RELEASES } from './watch-gap-fixture.ts';
 
 const PATHS = ['/a', '/a/b', '/a/b/c', '/a/b/c/d', '/a/b/e', '/a/f', '/a/f/g', '/a/h'];
 const SEEDS = Array.from(
-  { length: pickValueForRegularOrSoakRun({ sample: 4, regular: 20, soak: 1_500 }) },
+  { length: pickValueForRegularOrSoakRun({ regular: 20, soak: 1_500 }) },
   (_, index) => index + 1,
 );
 

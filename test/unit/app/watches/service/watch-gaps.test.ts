@@ -105,7 +105,7 @@ describe.each(CASES)('on %s, after %s, the feed', (release, outage) => {
     );
   });
 
-  test('does not list the znodes beyond an incomplete baseline as created', async () => {
+  test('does not list the znodes beyond an incomplete baseline as created', { tags: 'slow' }, async () => {
     const { ensemble, watch, interrupt, read } = await openGapFixture(release);
     for (let index = 0; index < MAX_BASELINE_ZNODES + 5; index++) ensemble.put(`/a/n${index}`, 'old');
     const listChildren = ensemble.children.bind(ensemble);
@@ -235,7 +235,7 @@ describe('the limits', () => {
     expect(h.client.count('getData') - 1).toBeLessThanOrEqual(MAX_COMPARISON_BYTES / 60_000);
   });
 
-  test('on tracked znodes do not cause a creation to be listed again', async () => {
+  test('on tracked znodes do not cause a creation to be listed again', { tags: 'slow' }, async () => {
     const { ensemble, interrupt, read } = await openWatchedTree('3.9');
     ensemble.children = (path) => (path === '/a/c' ? ['untracked'] : []);
     for (let index = 0; index < MAX_KNOWN_ZNODES - 4; index++) ensemble.put(`/a/b/n${index}`);

@@ -357,7 +357,7 @@ describe('a large deletion', () => {
     expect((await listJournaled(h)).filter(({ obstacle }) => obstacle === 'aclMasked')).toEqual([]);
   });
 
-  test('takes one read and one write per batch, and saves every znode for undo', async () => {
+  test('takes one read and one write per batch, and saves every znode for undo', { tags: 'slow' }, async () => {
     const { h, countJournaled, remove } = await previewLargeSubtree();
     const requests: string[] = [];
     h.ensemble.before = (operation) => void requests.push(operation);

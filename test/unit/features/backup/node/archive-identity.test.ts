@@ -43,7 +43,7 @@ function createClient(counter: number, seconds: number, deletions = 0): ZooKeepe
   } as unknown as ZooKeeper;
 }
 
-test("an archive of a server's files is compared by its zxids and their times", async () => {
+test("an archive of a server's files is compared by its zxids and their times", { tags: 'slow' }, async () => {
   await source.backUp();
   const archive = (await readComparableArchive(source.archive))!;
   const compare = (counter: number, seconds: number) =>

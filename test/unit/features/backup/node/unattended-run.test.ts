@@ -137,18 +137,22 @@ test.skipIf(process.platform === 'win32')(
   },
 );
 
-test.runIf(process.geteuid?.() === 0)("everything that root writes belongs to the archive's owner", async () => {
-  mkdirSync(source.archive);
-  chownSync(source.archive, 1234, 1234);
-  const listForeign = (): string[] =>
-    readdirSync(source.archive, { recursive: true, encoding: 'utf8' }).filter(
-      (name) => statSync(join(source.archive, name)).uid !== 1234,
-    );
-  await source.backUp();
-  await verifyArchive(source.archive, { signal });
-  await restoreArchive(source.archive, { signal, to: join(folder, 'restored') });
-  expect(listForeign()).toEqual([]);
-});
+test.runIf(process.geteuid?.() === 0)(
+  "everything that root writes belongs to the archive's owner",
+  { tags: 'slow' },
+  async () => {
+    mkdirSync(source.archive);
+    chownSync(source.archive, 1234, 1234);
+    const listForeign = (): string[] =>
+      readdirSync(source.archive, { recursive: true, encoding: 'utf8' }).filter(
+        (name) => statSync(join(source.archive, name)).uid !== 1234,
+      );
+    await source.backUp();
+    await verifyArchive(source.archive, { signal });
+    await restoreArchive(source.archive, { signal, to: join(folder, 'restored') });
+    expect(listForeign()).toEqual([]);
+  },
+);
 
 /** Runs `work` with the file permissions of an unprivileged account. */
 async function runAsServiceUser<T>(work: () => Promise<T>): Promise<T> {

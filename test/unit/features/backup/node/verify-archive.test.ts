@@ -52,16 +52,20 @@ const DAMAGES: Record<string, (content: Buffer) => Buffer> = {
   'a truncated file': (content) => content.subarray(0, -20),
 };
 
-test.each(Object.entries(DAMAGES))('%s is named, also if its checksum was recomputed', async (_name, damage) => {
-  const archive = build();
-  for (const file of listArchivedFiles(archive.manifest)) {
-    const original = archive.read(file);
-    writeFileSync(join(archive.path, file.path), damage(original));
-    expect(await listDamagedFiles(archive)).toEqual([file.path]);
-    expect(await listDamagedFiles(archive.forge(file, damage(original)))).toEqual([file.path]);
-    archive.forge(file, original);
-  }
-});
+test.each(Object.entries(DAMAGES))(
+  '%s is named, also if its checksum was recomputed',
+  { tags: 'slow' },
+  async (_name, damage) => {
+    const archive = build();
+    for (const file of listArchivedFiles(archive.manifest)) {
+      const original = archive.read(file);
+      writeFileSync(join(archive.path, file.path), damage(original));
+      expect(await listDamagedFiles(archive)).toEqual([file.path]);
+      expect(await listDamagedFiles(archive.forge(file, damage(original)))).toEqual([file.path]);
+      archive.forge(file, original);
+    }
+  },
+);
 
 test('a missing log is named, also if it was removed from the manifest', async () => {
   const archive = build();
@@ -116,19 +120,25 @@ test('an automatic verification replays only what is new, but checks every check
   expect((await checkArchive(archive.path, { signal, automatic })).problem?.file).toBe(first);
 });
 
-test('an encrypted archive counts as verified only with a key for its newest recovery point', async () => {
-  const archive = build();
-  const [owner = '', temporary = ''] = await Promise.all([generateX25519Identity(), generateX25519Identity()]);
-  const { snapshots, logs } = archive.manifest;
-  const recipient = await identityToRecipient(owner);
-  await archive.encrypt(snapshots[0] as StoredFile, recipient);
-  await archive.encrypt(logs[3] as StoredFile, recipient, await identityToRecipient(temporary));
-  const identityFile = join(home, 'identity');
-  expect((await checkArchive(archive.path, { signal })).outcome).toBe('checksumsOnly');
-  const automatic = { identity: temporary, verifiedZxid: null };
-  expect(await checkArchive(archive.path, { signal, automatic })).toMatchObject({ outcome: 'verified', bases: 2 });
-  writeFileSync(identityFile, owner);
-  expect(await checkArchive(archive.path, { signal, identityFile })).toMatchObject({ outcome: 'verified', bases: 3 });
-  writeFileSync(identityFile, temporary);
-  await expect(checkArchive(archive.path, { signal, identityFile })).rejects.toMatchObject({ code: 'SecretsMissing' });
-});
+test(
+  'an encrypted archive counts as verified only with a key for its newest recovery point',
+  { tags: 'slow' },
+  async () => {
+    const archive = build();
+    const [owner = '', temporary = ''] = await Promise.all([generateX25519Identity(), generateX25519Identity()]);
+    const { snapshots, logs } = archive.manifest;
+    const recipient = await identityToRecipient(owner);
+    await archive.encrypt(snapshots[0] as StoredFile, recipient);
+    await archive.encrypt(logs[3] as StoredFile, recipient, await identityToRecipient(temporary));
+    const identityFile = join(home, 'identity');
+    expect((await checkArchive(archive.path, { signal })).outcome).toBe('checksumsOnly');
+    const automatic = { identity: temporary, verifiedZxid: null };
+    expect(await checkArchive(archive.path, { signal, automatic })).toMatchObject({ outcome: 'verified', bases: 2 });
+    writeFileSync(identityFile, owner);
+    expect(await checkArchive(archive.path, { signal, identityFile })).toMatchObject({ outcome: 'verified', bases: 3 });
+    writeFileSync(identityFile, temporary);
+    await expect(checkArchive(archive.path, { signal, identityFile })).rejects.toMatchObject({
+      code: 'SecretsMissing',
+    });
+  },
+);

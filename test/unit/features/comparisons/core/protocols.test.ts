@@ -45,7 +45,7 @@ test.each([
   ['paxos', 'cut', 'dropped'],
   ['zab', 'killed', 'dropped'],
   ['zab', 'cut', 'dropped'],
-] as const)('%s with the fault "%s" has the worst outcome "%s"', (protocol, fault, worst) => {
+] as const)('%s with the fault "%s" has the worst outcome "%s"', { tags: 'slow' }, (protocol, fault, worst) => {
   const runs = runWithFaultAtEveryStep(protocol, fault);
   expect(simulateProtocolUnderFault(protocol, fault, null).verdict).toBe(worst);
   expect(new Set(runs.map(({ verdict }) => verdict))).toEqual(new Set([worst, 'dropped', 'kept']));

@@ -163,23 +163,27 @@ test.each(SAMPLES)('%s gives the same result with a byte order mark, CRLF line e
     expect(plan(Buffer.from(text, encoding))).toEqual(plan(readSample(name)));
 });
 
-test.each(SAMPLES)('%s never leaks a password in a message when it is truncated or lacks any one character', (name) => {
-  const text = readSample(name);
-  const collectMessages = (content: string): string => {
-    try {
-      return plan(content)
-        .entries.flatMap(({ notes }) => notes.map(({ text }) => text))
-        .join();
-    } catch (error) {
-      if (error instanceof UsageError) return error.message;
-      throw error;
-    }
-  };
-  for (let index = 0; index < text.length; index++)
-    expect(
-      collectMessages(text.slice(0, index)) + collectMessages(text.slice(0, index) + text.slice(index + 1)),
-    ).not.toContain('secret');
-});
+test.each(SAMPLES)(
+  '%s never leaks a password in a message when it is truncated or lacks any one character',
+  { tags: 'slow' },
+  (name) => {
+    const text = readSample(name);
+    const collectMessages = (content: string): string => {
+      try {
+        return plan(content)
+          .entries.flatMap(({ notes }) => notes.map(({ text }) => text))
+          .join();
+      } catch (error) {
+        if (error instanceof UsageError) return error.message;
+        throw error;
+      }
+    };
+    for (let index = 0; index < text.length; index++)
+      expect(
+        collectMessages(text.slice(0, index)) + collectMessages(text.slice(0, index) + text.slice(index + 1)),
+      ).not.toContain('secret');
+  },
+);
 
 test('an import skips connections that are already saved, and numbers duplicate names', () => {
   const saved = [createProfile({ connectString: 'localhost:2181' })];

@@ -43,7 +43,7 @@ test.each(['set /a @file', 'set /a x; get /a', 'deleteall /a /b'])('%j causes a 
   expect([findKeys(text, true).length, findKeys(text, false).length]).toEqual([1, 0]);
 });
 
-test('a long line is compared and split in linear time', () => {
+test('a long line is compared and split in linear time', { tags: 'slow' }, () => {
   expect(findKeys('set /a x; '.repeat(20_000), false)).toEqual([]);
   expect(splitZkCliLine(`${' '.repeat(200_000)}"`)).toHaveLength(1);
 });

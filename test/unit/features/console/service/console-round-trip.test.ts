@@ -21,7 +21,6 @@ import type { ConsolePlatformDeps, ConsoleOutput } from '#features/console/servi
 import { tokenizeCommandsWithQuotingMode } from '#features/console/service/quoting.ts';
 import { ConsoleShell } from '#features/console/service/shell.ts';
 import { jobToConsoleCommand } from '#app/shared/view/components/base/job-command.ts';
-import { isSampleRun } from '#test/support/soak.ts';
 
 const PIECES = [
   ...'au0 \'"\\$;#{}[]@-|>=*,:.\n\r\t\0\u00a0\u3000\u202e中😀\ufeff',
@@ -86,7 +85,7 @@ test('a name that contains the characters \\u0020 is not confused with its sibli
 test('random paths, values and ACLs survive "Copy as command" and the parser', async () => {
   const generate = createGenerator(31);
   const shell = createShell();
-  for (let round = 0; round < (isSampleRun ? 150 : 1_000); round++) {
+  for (let round = 0; round < 1_000; round++) {
     const path = generate.path();
     const data = generate.value();
     const acl = generate.acl();
@@ -126,7 +125,7 @@ test.each(['/', '/-'])('a long value of %s names a real file', (path) => {
 
 test('completion offers a random name, in a spelling that addresses it', async () => {
   const generate = createGenerator(32);
-  for (let round = 0; round < (isSampleRun ? 150 : 1_000); round++) {
+  for (let round = 0; round < 1_000; round++) {
     const name = generate.name();
     const prefix = ['', '/p/', "'/p/", '"/p/', "$'/p/"][generate.below(5)]!;
     const shell = createShell([name]);

@@ -47,28 +47,32 @@ test.each([
   ['[zkshell: 8] ls\u00a0/', [['ls', '/']]],
 ])('%j is split into commands and arguments', (text, words) => expect(split(text)).toEqual(words));
 
-test('any quoted text parses as one argument on one line, and never as a flag or a file reference', () => {
-  const random = createSeededRandom(19);
-  const letters = [...'a0 \'"\\$;#{}[]@-|>=\n\r\t\0u\u00a0\u3000\u202e\ufeff中😀'];
-  for (let round = 0; round < 5_000; round++) {
-    const text = Array.from(
-      { length: randomIntBelow(random, 8) },
-      () => letters[randomIntBelow(random, letters.length)],
-    ).join('');
-    const {
-      commands: [words = [], ...otherCommands],
-      open,
-    } = tokenizeCommands(`/a ${quoteCommandArgument(text)}`);
-    const word = new CommandArguments(parseCommandUsage(getConsoleCommand('set').command), words).word('data');
-    expect([
-      word?.text,
-      word?.plain === true && text.startsWith('@'),
-      otherCommands,
-      open,
-      quoteCommandArgument(text).includes('\n'),
-    ]).toEqual([text, false, [], null, false]);
-  }
-});
+test(
+  'any quoted text parses as one argument on one line, and never as a flag or a file reference',
+  { tags: 'slow' },
+  () => {
+    const random = createSeededRandom(19);
+    const letters = [...'a0 \'"\\$;#{}[]@-|>=\n\r\t\0u\u00a0\u3000\u202e\ufeff中😀'];
+    for (let round = 0; round < 5_000; round++) {
+      const text = Array.from(
+        { length: randomIntBelow(random, 8) },
+        () => letters[randomIntBelow(random, letters.length)],
+      ).join('');
+      const {
+        commands: [words = [], ...otherCommands],
+        open,
+      } = tokenizeCommands(`/a ${quoteCommandArgument(text)}`);
+      const word = new CommandArguments(parseCommandUsage(getConsoleCommand('set').command), words).word('data');
+      expect([
+        word?.text,
+        word?.plain === true && text.startsWith('@'),
+        otherCommands,
+        open,
+        quoteCommandArgument(text).includes('\n'),
+      ]).toEqual([text, false, [], null, false]);
+    }
+  },
+);
 
 test('a value that looks like a named argument or a negative number is parsed as a value', () => {
   for (const data of ['version=3', '-5']) {

@@ -80,7 +80,7 @@ test.each([
   await expectOwnHistory(dir);
 });
 
-test('renamed logs are read, and every skipped file is listed with the reason', async () => {
+test('renamed logs are read, and every skipped file is listed with the reason', { tags: 'slow' }, async () => {
   files.rename(FIXTURE_TXN_LOG_NAMES[1], 'tuesday.dat');
   files.write('log.100000003.part', encodeTxnLog(files.txns.slice(2, 5)));
   files.write('log.100000015', 'a text');
@@ -101,7 +101,7 @@ test('renamed logs are read, and every skipped file is listed with the reason', 
   await expectOwnHistory(dir);
 });
 
-test('logs that overlap but agree are both read', async () => {
+test('logs that overlap but agree are both read', { tags: 'slow' }, async () => {
   files.write(FIXTURE_TXN_LOG_NAMES[0], encodeTxnLog(files.txns.slice(0, 20)));
   const dir = await open();
   expect(dir.skipped).toEqual([]);

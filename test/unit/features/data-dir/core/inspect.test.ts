@@ -35,12 +35,12 @@ afterEach(() => rmSync(home, { recursive: true }));
 const inspect = async (path = files.dataDir, maxBuffer: number | null = null) =>
   inspectDataDir((await openTestDataDir(home, path)).withoutIndexes(), NEVER_CANCELLED_OPTIONS, maxBuffer);
 
-test.each(DATA_DIR_DAMAGE_CASES)('$title: $expected', async ({ damage, expected }) => {
+test.each(DATA_DIR_DAMAGE_CASES)('$title: $expected', { tags: 'slow' }, async ({ damage, expected }) => {
   damage(files);
   expect(summarizeDataDirInspection(await inspect(writeZooCfg(files.dataDir)))).toBe(expected);
 });
 
-test('a known jute.maxbuffer settles the verdict on a large record', async () => {
+test('a known jute.maxbuffer settles the verdict on a large record', { tags: 'slow' }, async () => {
   files.append({ type: -11, paths: [`/${'e'.repeat(2_400_000)}`] });
   expect(formatDataDirInspection(await inspect(), [])).toMatch(
     /missing data\. \[inferred\]\nerror: .*-Djute\.maxbuffer=24000\d\d /,
@@ -51,7 +51,7 @@ test('a known jute.maxbuffer settles the verdict on a large record', async () =>
   expect(summarizeDataDirInspection(await inspect(files.dataDir, 4_000_000))).toBe('starts confirmed');
 });
 
-test('a record of 1.5 MB is flagged only if 3.4 may have written the files', async () => {
+test('a record of 1.5 MB is flagged only if 3.4 may have written the files', { tags: 'slow' }, async () => {
   const old = new DataDirFixture(join(home, 'old'), false);
   for (const each of [files, old]) each.append({ type: -11, paths: [`/${'e'.repeat(1_500_000)}`] });
   expect(summarizeDataDirInspection(await inspect())).toBe('starts confirmed');

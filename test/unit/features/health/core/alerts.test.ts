@@ -8,7 +8,6 @@ import { pickHealthMetrics } from '#app/ensemble/core/mntr-metrics.ts';
 import { parseMetricValue } from '#features/health/core/units.ts';
 import { formatHealthFinding } from '#features/health/core/messages/format-findings.ts';
 import { createSimulatedHealthMonitor, SimulatedHealthEnsemble } from '#test/support/health/simulated-servers.ts';
-import { isSampleRun } from '#test/support/soak.ts';
 
 async function createMonitoredEnsemble(count = 3) {
   const servers = new SimulatedHealthEnsemble(count);
@@ -109,27 +108,26 @@ test('a growing znode fires an alert, but a single large write does not', async 
   expect(await reported(60)).toEqual(['5 firing: A write or response has reached 85% of jute.maxbuffer']);
 });
 
-if (!isSampleRun)
-  test('a day with a rolling restart, snapshots and a nightly batch fires no alert', async () => {
-    const { servers, reported, set } = await createMonitoredEnsemble(5);
-    const lines: string[] = [];
-    const runWithLoad = async (seconds: number, changes: object): Promise<void> => {
-      for (const server of servers.all)
-        Object.assign(server, { perSecond: 200, latencyMs: 2, fsyncMs: 3, outstanding: 0 }, changes);
-      lines.push(...(await reported(seconds, seconds > 60 ? 60 : 5)));
-    };
-    for (const id of [5, 4, 3, 2, 1]) {
-      set(id, { state: 'down' });
-      if (servers.leader === id) servers.elect(id === 5 ? 4 : 5);
-      await runWithLoad(45, {});
-      servers.at(id).restart();
-    }
-    for (let hour = 0; hour < 24; hour++) {
-      await runWithLoad(60, { fsyncMs: 600, latencyMs: 700, outstanding: 300 });
-      await runWithLoad(3_540, hour === 2 ? { perSecond: 1_500, latencyMs: 40, fsyncMs: 20, outstanding: 30 } : {});
-    }
-    expect(lines).toEqual([]);
-  });
+test('a day with a rolling restart, snapshots and a nightly batch fires no alert', { tags: 'slow' }, async () => {
+  const { servers, reported, set } = await createMonitoredEnsemble(5);
+  const lines: string[] = [];
+  const runWithLoad = async (seconds: number, changes: object): Promise<void> => {
+    for (const server of servers.all)
+      Object.assign(server, { perSecond: 200, latencyMs: 2, fsyncMs: 3, outstanding: 0 }, changes);
+    lines.push(...(await reported(seconds, seconds > 60 ? 60 : 5)));
+  };
+  for (const id of [5, 4, 3, 2, 1]) {
+    set(id, { state: 'down' });
+    if (servers.leader === id) servers.elect(id === 5 ? 4 : 5);
+    await runWithLoad(45, {});
+    servers.at(id).restart();
+  }
+  for (let hour = 0; hour < 24; hour++) {
+    await runWithLoad(60, { fsyncMs: 600, latencyMs: 700, outstanding: 300 });
+    await runWithLoad(3_540, hour === 2 ? { perSecond: 1_500, latencyMs: 40, fsyncMs: 20, outstanding: 30 } : {});
+  }
+  expect(lines).toEqual([]);
+});
 
 test('an error alert resolves after the server recovers, and the next error fires again', async () => {
   const { reported, set } = await createMonitoredEnsemble();

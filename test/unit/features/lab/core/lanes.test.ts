@@ -210,7 +210,7 @@ test('an empty, newer or oversized event file is rejected with the reason', () =
   expect(() => parseLabRecording(new Uint8Array(MAX_LAB_RECORDING_BYTES + 1))).toThrow('the limit of 32 MiB');
 });
 
-test('a line with a corrupt field is either narrated correctly or counted as skipped', () => {
+test('a line with a corrupt field is either narrated correctly or counted as skipped', { tags: 'slow' }, () => {
   const invalidValues = [null, undefined, -1, 1e300, '', 'constructor', '0xzz', [], [null], {}, true];
   for (const seed of SEEDS) {
     const random = createSeededRandom(seed);

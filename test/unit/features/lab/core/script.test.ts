@@ -163,24 +163,28 @@ test('every generated line parses as its grammar form, and quoted text round-tri
   }
 });
 
-test('a line with a corrupted token parses as one step, or is rejected with its number and a Chinese reason', () => {
-  const random = createSeededRandom(2);
-  for (let run = 0; run < 1_000; run++) {
-    const tokens = generateLine(random, pick(random, Object.values(LAB_SCRIPT_GRAMMAR)), 'get /x: 1');
-    tokens.splice(
-      randomIntBelow(random, tokens.length),
-      randomIntBelow(random, 2),
-      pick(random, ['constructor', '"', '-1', '“a”', '5', 'as', '&']),
-    );
-    let outcome: string;
-    try {
-      outcome = `${parseLabScript(`\n${tokens.join(' ')}`, ['A', 'Z']).length} step`;
-    } catch (error) {
-      outcome = translateBackendMessage('zh-CN', getErrorText(error));
+test(
+  'a line with a corrupted token parses as one step, or is rejected with its number and a Chinese reason',
+  { tags: 'slow' },
+  () => {
+    const random = createSeededRandom(2);
+    for (let run = 0; run < 1_000; run++) {
+      const tokens = generateLine(random, pick(random, Object.values(LAB_SCRIPT_GRAMMAR)), 'get /x: 1');
+      tokens.splice(
+        randomIntBelow(random, tokens.length),
+        randomIntBelow(random, 2),
+        pick(random, ['constructor', '"', '-1', '“a”', '5', 'as', '&']),
+      );
+      let outcome: string;
+      try {
+        outcome = `${parseLabScript(`\n${tokens.join(' ')}`, ['A', 'Z']).length} step`;
+      } catch (error) {
+        outcome = translateBackendMessage('zh-CN', getErrorText(error));
+      }
+      expect(outcome).toMatch(/^1 step$|^第 2 行：“.*”：\p{Script=Han}(?!.* (must be|is a) )/u);
     }
-    expect(outcome).toMatch(/^1 step$|^第 2 行：“.*”：\p{Script=Han}(?!.* (must be|is a) )/u);
-  }
-});
+  },
+);
 
 test('a failed step is translated into Chinese, including the state of each server', () => {
   const servers = joinMessages('comma', [labErrors.killed({ id: 1 }), labErrors.looking({ id: 2 })]);

@@ -37,7 +37,6 @@ import {
   type LensId,
 } from '#test/support/products/trees.ts';
 import { readFixtureReport, readLensReportSummary } from './support.ts';
-import { isSampleRun } from '#test/support/soak.ts';
 
 const IDS = BUILT_IN_LENSES.map(({ id }) => id as LensId);
 const createReader = (tree: TreeFixture): LensReader =>
@@ -64,31 +63,35 @@ describe.each(IDS)('the %s lens', (id) => {
     expect(answers.map(({ answer }) => answer)).not.toContain('unknown');
   });
 
-  test('reports no false problem for an unreadable znode, an exhausted budget or a file without ephemerals', async () => {
-    for (const deniedPath of listAllPaths(HEALTHY_PRODUCT_TREES[id]))
-      expect(
-        listProblemCodes(
-          await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id], { denied: (path) => path === deniedPath }),
-        ),
-        deniedPath,
-      ).toEqual([]);
-    const needed = (await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id]))!.reads;
-    for (let requests = 0; requests < needed; requests++) {
-      const report = await readFixtureReport(
-        id,
-        HEALTHY_PRODUCT_TREES[id],
-        {},
-        { ...LENS_READ_BUDGETS.first, requests },
-      );
-      expect([listProblemCodes(report), report?.whole ?? false, report?.reads ?? requests]).toEqual([
-        [],
-        false,
-        requests,
-      ]);
-    }
-    const fileReport = await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id], { hasEphemerals: false });
-    expect([fileReport?.product.lens, listProblemCodes(fileReport)]).toEqual([id, []]);
-  });
+  test(
+    'reports no false problem for an unreadable znode, an exhausted budget or a file without ephemerals',
+    { tags: 'slow' },
+    async () => {
+      for (const deniedPath of listAllPaths(HEALTHY_PRODUCT_TREES[id]))
+        expect(
+          listProblemCodes(
+            await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id], { denied: (path) => path === deniedPath }),
+          ),
+          deniedPath,
+        ).toEqual([]);
+      const needed = (await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id]))!.reads;
+      for (let requests = 0; requests < needed; requests++) {
+        const report = await readFixtureReport(
+          id,
+          HEALTHY_PRODUCT_TREES[id],
+          {},
+          { ...LENS_READ_BUDGETS.first, requests },
+        );
+        expect([listProblemCodes(report), report?.whole ?? false, report?.reads ?? requests]).toEqual([
+          [],
+          false,
+          requests,
+        ]);
+      }
+      const fileReport = await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id], { hasEphemerals: false });
+      expect([fileReport?.product.lens, listProblemCodes(fileReport)]).toEqual([id, []]);
+    },
+  );
 
   test('reports no false problem and no all-clear if it stops at any price', async () => {
     for (let maxPrice = 0, isWhole = false; !isWhole; maxPrice += 200) {
@@ -138,7 +141,7 @@ describe.each(IDS)('the %s lens', (id) => {
       '[[{}]]',
       '{"__proto__":{"toString":1}}',
     ];
-    for (let run = 0; run < (isSampleRun ? 10 : 80); run++) {
+    for (let run = 0; run < 80; run++) {
       const tree = { ...omitSubtrees(BROKEN_PRODUCT_TREES[id], pick(listAllPaths(BROKEN_PRODUCT_TREES[id]))) };
       for (const [path, old] of Object.entries(tree).filter(
         ([, { data }]) => data.length < 9_999 && randomIntBelow(random, 5) === 0,

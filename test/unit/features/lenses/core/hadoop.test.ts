@@ -195,21 +195,25 @@ describe('YARN', () => {
     expect(report.findings).toMatchObject([{ code: 'largeApplication', severity: 'info', steps: [{ command: null }] }]);
   });
 
-  test('the old default retention of 10,000 applications is fine, and 24,000 are a warning', async () => {
-    expect(
-      (
-        await readLensReportSummary('yarn', {
-          ...healthy,
-          ...createSequentialZnodeFixtures(`${YARN_APP_ROOT}/application_1_`, 10_100),
-        })
-      ).codes,
-    ).toEqual([]);
-    const { says } = await readLensReportSummary('yarn', {
-      ...healthy,
-      ...createSequentialZnodeFixtures(`${YARN_APP_ROOT}/application_1_`, 24_000),
-    });
-    expect(says['manyApplications']).toContain('holds 24,004 applications');
-  });
+  test(
+    'the old default retention of 10,000 applications is fine, and 24,000 are a warning',
+    { tags: 'slow' },
+    async () => {
+      expect(
+        (
+          await readLensReportSummary('yarn', {
+            ...healthy,
+            ...createSequentialZnodeFixtures(`${YARN_APP_ROOT}/application_1_`, 10_100),
+          })
+        ).codes,
+      ).toEqual([]);
+      const { says } = await readLensReportSummary('yarn', {
+        ...healthy,
+        ...createSequentialZnodeFixtures(`${YARN_APP_ROOT}/application_1_`, 24_000),
+      });
+      expect(says['manyApplications']).toContain('holds 24,004 applications');
+    },
+  );
 
   test('a split store is counted, unless a part of it is unreadable', async () => {
     const { scene } = loadProductRecording('yarn-split-index');

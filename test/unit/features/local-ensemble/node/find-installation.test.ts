@@ -142,6 +142,7 @@ posixTest('the engine accepts the same JVM variables as zkServer.sh', async () =
 
 test.runIf(process.platform === 'linux')(
   'in the C locale, Java gets a UTF-8 locale if the configuration path is not ASCII',
+  { tags: 'slow' },
   async () => {
     createFile('zk/lib/zookeeper-3.9.2.jar');
     createFile('jdk/bin/java', '#!/bin/sh\nfor last; do :; done\nprintf %s "$LC_ALL $last"\n', 0o755);

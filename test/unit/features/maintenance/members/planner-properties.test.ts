@@ -1,4 +1,5 @@
 /** Runs the membership planners on a model of Apache's servers, with random ensembles, changes and interruptions. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
@@ -14,7 +15,7 @@ import { parseMembershipText } from '#server/replication/quorum/membership.ts';
 import { pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
 import { lineOf, listLines, ModelEnsemble } from './model-ensemble.ts';
 
-const SEEDS = pickValueForRegularOrSoakRun({ sample: 8, regular: 40, soak: 1_000 });
+const SEEDS = pickValueForRegularOrSoakRun({ regular: 40, soak: 1_000 });
 type Pick = (bound: number) => number;
 
 function createLines(pick: Pick): { lines: string[]; voters: number; groups: number } {

@@ -15,7 +15,6 @@ import {
 import { readRecordedReply } from './recorded-replies.ts';
 import { describeIncompleteReasons } from '#core/model/completeness.ts';
 import { MAX_AUTOMATIC_SCAN_NODES } from '#features/sessions/service/query-clients.ts';
-import { isSampleRun } from '#test/support/soak.ts';
 
 const srvr = (role: string, connections: number, nodes: number): string =>
   `Zookeeper version: 3.8.0-x, built on now\nConnections: ${connections}\nMode: ${role}\nNode count: ${nodes}\n`;
@@ -273,7 +272,7 @@ test('a parent of 450,000 locks is named and listed only on request, and only sm
   expect(reads).toEqual(['getChildren2 /locks/leak']);
 });
 
-test('polls do not repeat connection lists that exceed the budget, but Refresh does', async () => {
+test('polls do not repeat connection lists that exceed the budget, but Refresh does', { tags: 'slow' }, async () => {
   const { h, connectionId, list } = await setUpOwners(12, ['cons', 'dump']);
   h.commandReplies.set('zk1:2181 cons', readRecordedReply('apache-3.9.5', 'member-1', 'cons').repeat(10_000));
   const { atMs } = await h.call('sessions.list', { connectionId });
@@ -341,11 +340,10 @@ test('a cancelled scan stops reading, keeps the known owners and does not start 
   });
 });
 
-if (!isSampleRun)
-  test('an automatic scan stops at its limit if the tree is larger than the servers said', async () => {
-    const { h, list, scan } = await setUpOwners(12);
-    for (let index = 0; index < MAX_AUTOMATIC_SCAN_NODES; index++) h.ensemble.put(`/data/${index % 200}/${index}`);
-    await list();
-    await scan(false);
-    expect((await list()).incomplete).toEqual([{ kind: 'limit', unit: 'znodes', max: MAX_AUTOMATIC_SCAN_NODES }]);
-  });
+test('an automatic scan stops at its limit if the tree is larger than the servers said', { tags: 'slow' }, async () => {
+  const { h, list, scan } = await setUpOwners(12);
+  for (let index = 0; index < MAX_AUTOMATIC_SCAN_NODES; index++) h.ensemble.put(`/data/${index % 200}/${index}`);
+  await list();
+  await scan(false);
+  expect((await list()).incomplete).toEqual([{ kind: 'limit', unit: 'znodes', max: MAX_AUTOMATIC_SCAN_NODES }]);
+});

@@ -32,15 +32,19 @@ function serve(reply: string, closeReason: string | null = null, replyingPort = 
   return { ...createServerQueryContext(transport, 'zk1:2181', null), ports };
 }
 
-test('a list of 10 MB is counted exactly, and names the subtree of the leak within the chroot', async () => {
-  const { found, incomplete } = await queryWatchesBySession(serve(`${listLeak(150_000)}\t/app/config\n\n`), '/app');
-  expect(incomplete).toEqual([]);
-  expect(found.get(1n)).toMatchObject({ count: 1, paths: [] });
-  expect(found.get(2n)).toMatchObject({ count: 150_001, subtrees: [{ path: '/任务', watches: 150_000 }] });
-  expect(found.get(2n)?.paths).toHaveLength(1_000);
-});
+test(
+  'a list of 10 MB is counted exactly, and names the subtree of the leak within the chroot',
+  { tags: 'slow' },
+  async () => {
+    const { found, incomplete } = await queryWatchesBySession(serve(`${listLeak(150_000)}\t/app/config\n\n`), '/app');
+    expect(incomplete).toEqual([]);
+    expect(found.get(1n)).toMatchObject({ count: 1, paths: [] });
+    expect(found.get(2n)).toMatchObject({ count: 150_001, subtrees: [{ path: '/任务', watches: 150_000 }] });
+    expect(found.get(2n)?.paths).toHaveLength(1_000);
+  },
+);
 
-test('the watchers of a path are found in a list of 10 MB', async () => {
+test('the watchers of a path are found in a list of 10 MB', { tags: 'slow' }, async () => {
   const reply = repeat(150_000, (at) => `${leakedPath(at)}\n\t0x${(at + 1).toString(16)}\n`);
   expect(await queryWatchersOfPath(serve(reply), leakedPath(70_000))).toMatchObject({
     found: [70_001n],
@@ -95,7 +99,7 @@ const listAdminLeak = (length: number): string =>
     },
   });
 
-test("the AdminServer's list of 10 MB is counted exactly", async () => {
+test("the AdminServer's list of 10 MB is counted exactly", { tags: 'slow' }, async () => {
   const { found, incomplete } = await queryWatchesBySession(serve(listAdminLeak(150_000), null, 8080), '');
   expect(incomplete).toEqual([]);
   expect([found.get(-1n)?.count, new Set(found.get(-1n)?.paths)]).toEqual([10_000, new Set([QUOTED_PATH])]);

@@ -37,7 +37,7 @@ test.each([
 });
 const file = (name: string, part = '') => ({ kind: 'file', file: name, part });
 
-test('each transfer command parses with only its required arguments', () => {
+test('each transfer command parses with only its required arguments', { tags: 'slow' }, () => {
   expect(parse(['export', 'a:1', '/x', '-o', 'f'])).toEqual({
     kind: 'transfer',
     settings: SETTINGS,

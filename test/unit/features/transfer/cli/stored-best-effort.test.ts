@@ -31,7 +31,7 @@ test('the undo records of 0e245d9c keep their optional fields', async () => {
   ]);
 });
 
-test('the partial archive of a move restores the 16 children that it holds', async () => {
+test('the partial archive of a move restores the 16 children that it holds', { tags: 'slow' }, async () => {
   const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
   ensemble.put('/app1', '');
   expect(await undo(ensemble, '8216a39e', 'leave')).toMatchObject({ create: 17, remove: 0, state: 'partly' });

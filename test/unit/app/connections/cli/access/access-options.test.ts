@@ -203,7 +203,7 @@ const listConnectCommandHelps = (): readonly string[] => {
     .filter((text) => /<connect>|\[connect\]|<hosts>|<sides\.\.\.>/.test(text));
 };
 
-test('every command that takes a connect string has the access options', () => {
+test('every command that takes a connect string has the access options', { tags: 'slow' }, () => {
   const helps = listConnectCommandHelps();
   expect(helps.map((text) => /^Usage: zooscope ([a-z -]+) /.exec(text)?.[1])).toStrictEqual([
     'serve',

@@ -1,6 +1,7 @@
 /**
  * Runs jobs with seeded connection faults and simulated crashes. The result must equal that of a run without faults.
  */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '#core/base/random.ts';

@@ -1,4 +1,5 @@
 /** Tests that importing the archive of a job reverts that job, wherever it stopped. */
+// @module-tag slow
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

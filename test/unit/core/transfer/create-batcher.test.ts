@@ -2,6 +2,7 @@
  * Tests that many small creates and deletes are batched into multi requests. Each znode must end up the same as with a
  * single request.
  */
+// @module-tag slow
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '#core/model/acl.ts';

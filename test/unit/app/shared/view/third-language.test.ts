@@ -1,4 +1,5 @@
 /** Adds Russian to a copy of the sources, with new files only, and reads its texts as the window does. */
+// @module-tag slow
 
 import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

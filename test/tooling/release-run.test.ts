@@ -1,4 +1,5 @@
 /** Tests that the release check covers every suite, resumes, and reports only on an unchanged commit. */
+// @module-tag slow
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -47,7 +48,7 @@ test('every suite outside npm test has a part', () => {
   const config = readFileSync(join(import.meta.dirname, '../../vitest.config.ts'), 'utf8');
   const suites = [...config.matchAll(/defineSuite\(\s*'([^']+)'/g)].map(([, name = '']) => name);
   const args = listReleaseParts().flatMap((part) => part.args);
-  expect(suites.filter((suite) => !args.includes(suite))).toEqual(['component', 'smoke']);
+  expect(suites.filter((suite) => !args.includes(suite))).toEqual(['smoke']);
 });
 
 test('the comparison is a part, and its job has the whole history', () => {

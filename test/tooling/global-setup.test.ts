@@ -1,4 +1,5 @@
 /** Runs Vitest with the project's plugins and module cache on a global setup that handles a socket error. */
+// @module-tag slow
 
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';

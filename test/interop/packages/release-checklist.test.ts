@@ -8,9 +8,9 @@ import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, symlinkSync, 
 import { join, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
-import { REPOSITORY_ROOT } from '../support/manual/pages.ts';
-import { describeWithPrerequisites } from '../support/requirements.ts';
-import { createTempWorkspace } from './workspace.ts';
+import { REPOSITORY_ROOT } from '../../support/manual/pages.ts';
+import { describeWithPrerequisites } from '../../support/requirements.ts';
+import { createTempWorkspace } from '../../tooling/workspace.ts';
 
 const CHECKLIST = readFileSync(join(REPOSITORY_ROOT, 'RELEASING.md'), 'utf8');
 const LOCAL_COMMAND = /^(node scripts\/|npm version |git (commit|tag|push origin) )/;

@@ -1,4 +1,5 @@
 /** The acceptance test of `zooscope diagnose`, on the logs of real Apache servers in `test/vectors/logs`. */
+// @module-tag slow
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
