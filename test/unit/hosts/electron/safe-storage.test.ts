@@ -118,6 +118,12 @@ describe('saved passwords', () => {
     expect([await openVault(fake).get('a'), await openVault(fake).get('b')]).toStrictEqual([null, 'y']);
     expect([...readFiles().values()]).toContain(before);
   });
+
+  test('that were copied from Linux do not stop macOS from saving new ones', async () => {
+    await openVault(createFake('linux')).set('a', 'x');
+    await openVault(createFake('darwin')).set('b', 'y');
+    expect(await openVault(createFake('darwin')).get('b')).toBe('y');
+  });
 });
 
 describe('the passwords of 0.1.0', () => {
