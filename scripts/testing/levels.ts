@@ -7,12 +7,12 @@ import type { SuiteFile } from './summary.mjs';
  * without `.test.ts`.
  */
 export const CORE_LEVEL = [
-  // The journey, and the shell in a browser and in Electron.
+  // The journey, and the shell in a browser, in Electron and on Apache's server.
   'e2e/{main-workflow,production-path,ui-tree,acl-editor,history-undo}',
   'desktop/first-start',
-  'interop/services/{standalone,ensemble}',
+  'interop/{client/client,services/standalone,services/ensemble}',
 
-  // One browser file for each feature. `search` includes the quotas and the overview.
+  // One browser file for each feature. `first-run` has the local ensemble and the overview, and `search` the quotas.
   'e2e/{backups,bulk-fields,comparisons,configuration,console,data-dir,first-run,health,kerberos-kubernetes,lab}',
   'e2e/{lenses,locks,log-analysis,playground,rolling-restart,search,session-timeline,snapshots,traffic,transfer}',
 
@@ -20,33 +20,40 @@ export const CORE_LEVEL = [
   'sim/{undo,review,write,stored}*',
   'sim/{connection-targets,consistent-export,ensemble-evidence}',
   'interop/transfer/!(git-workflow|scripts)',
-  'interop/console/{safety,settings-readers,undo}',
+  'interop/console/{console,fields,safety,settings-readers,undo}',
   'interop/client/{faults,read-order,recipes-lost-replies,safe-create}',
-  'interop/services/{acl-editor,hidden-hashes,read-only,stored-home,write-targets}',
-  'interop/{cli/edit,local-ensemble/taken-port}',
-  'e2e/{connection-target,console-safety,create-acl,editor-text,selection,session-edits,transfer-safety,trouble-values}',
+  'interop/services/{acl-editor,hidden-hashes,read-only,search,stored-home,write-targets}',
+  'interop/local-ensemble/{launcher-errors,taken-port}',
+  'interop/cli/edit',
+
+  // The window keeps unsaved edits, and writes only what the user has selected and confirmed.
+  'e2e/{connection-target,console-safety,create-acl,editor-text,explorer-habits,notifications,selection}',
+  'e2e/{session-edits,transfer-safety,tree-clipboard,trouble-values,znode-pane}',
   'desktop/{closing,drafts,restart}',
 
   // Backups and the embedded server keep what they have acknowledged.
-  'interop/backup/{disaster,incomplete,run}',
-  'interop/{data-dir/data-dir,server/kill,server-ensemble/faults}',
+  'interop/backup/{check,disaster,incomplete,run}',
+  'interop/data-dir/data-dir',
+  'interop/server/{differential,kill}',
   'interop/server-disk/{apache-to-us,damage,full,us-to-apache}',
+  'interop/server-ensemble/{damage,faults,sync}',
   'sim/{standalone,quorum/ensemble-sample}',
 
-  // Reads and maintenance hurt no server.
+  // Reads, captures and maintenance hurt no server.
   'sim/{distant,subscriptions}/*',
   'sim/quorum/{rolling-restart,stop-gate}',
   'interop/maintenance/*',
-  'interop/services/{slow-patterns,watch-load}',
-  'e2e/{large-reads,tight-commands,tight-window}',
+  'interop/{cli/slow-reader,services/slow-patterns,services/watch-load}',
+  'e2e/{large-reads,tight-commands,tight-window,traffic-capture}',
 
-  // Secrets reach only verified peers, and only the owner reaches the backend.
-  'interop/connections/{route-ssh,route-tls,tls-client,tls-webhook}',
-  'interop/server/enforced-auth',
-  'e2e/{hosts-browser,znode-names}',
+  // Secrets stay hidden and reach only verified peers, and only a valid login gets access.
+  'interop/connections/{route-ssh,route-tls,tls-acceptor,tls-client,tls-webhook}',
+  'interop/{cli/messages,server/enforced-auth,server/sasl}',
+  'e2e/{hosts-browser,ordinary-values,znode-names}',
 
   // The package installs, and the documented interface of the last release still works.
-  'interop/{packages/install,cli/released-interface}',
+  'interop/packages/{install,licences,renderer-start}',
+  'interop/cli/released-interface',
 
   // What `npm test` leaves out of these folders: the tests with the tag `slow`, and the isolated files.
   '{unit,component,contract,tooling}/**/*',
