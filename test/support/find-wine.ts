@@ -6,7 +6,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 
 export interface WineInstallation {
-  /** The folder of node.exe and npm.cmd. */
+  /** The folder of node.exe. */
   readonly nodeDirectory: string;
   /** The directory that caches an initialized Wine prefix for this Wine version. It may not exist yet. */
   readonly templateDirectory: string;

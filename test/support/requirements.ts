@@ -150,7 +150,7 @@ const INSTALL_HINTS: Readonly<Record<PrerequisiteName, string>> = {
   weston: 'Weston not found (on Debian: apt install weston)',
   electron: 'Electron for Linux not found (run scripts/install-electron.sh, or set ELECTRON_OVERRIDE_DIST_PATH)',
   desktop: 'Xvfb, openbox, xdotool, dunst or another desktop program not found (run scripts/install-prerequisites.sh)',
-  wine: 'Wine or Node for Windows not found (run scripts/install-prerequisites.sh with micromamba installed, or set ZOOSCOPE_WINDOWS_NODE to the folder of node.exe)',
+  wine: 'Wine or Node for Windows not found (run scripts/install-prerequisites.sh, or set ZOOSCOPE_WINDOWS_NODE to the folder of node.exe)',
   sqlite: 'sqlite3 not found (on Debian: apt install sqlite3)',
   redis: 'redis-server not found (on Debian: apt install redis-server)',
   tcpdump: 'tcpdump not found, or not permitted to capture (on Debian: apt install tcpdump, and run the tests as root)',

@@ -74,7 +74,7 @@ export async function startWine(): Promise<WineEnvironment> {
   const hostPath = (path: string): string =>
     path.startsWith('Z:/') ? path.slice(2) : join(prefix, 'drive_c', ...path.split('\\').slice(1));
   copyTemplate(templateDirectory, prefix);
-  fs.symlinkSync(nodeDirectory, dirname(hostPath(WINDOWS_NODE_PATH)));
+  copyNodeForWine(join(nodeDirectory, 'node.exe'), hostPath(WINDOWS_NODE_PATH));
   fs.mkdirSync(hostPath(WINDOWS_WORK_DIR));
   for (const file of APP_FILES) {
     const filter = (source: string): boolean => !source.endsWith('.map');
@@ -101,6 +101,20 @@ export async function startWine(): Promise<WineEnvironment> {
       removeTemporaryDirectory(prefix);
     },
   };
+}
+
+/**
+ * Copies node.exe, and misspells the name by which V8 looks up `VirtualAlloc2`. Wine 8 has that function, but rejects
+ * its flag MEM_RESERVE_PLACEHOLDER, so Node 24 and later crash at the start with "Fatal process out of memory". If V8
+ * does not find the function, it reserves memory as it does on older versions of Windows.
+ */
+function copyNodeForWine(source: string, target: string): void {
+  const program = fs.readFileSync(source);
+  const at = program.indexOf('VirtualAlloc2\0');
+  if (at !== -1) program.write('VirtualAlloc_', at);
+
+  fs.mkdirSync(dirname(target));
+  fs.writeFileSync(target, program, { mode: 0o755 });
 }
 
 /**

@@ -8,7 +8,7 @@ runs:
       with:
         distribution: temurin
         java-version: 25
-    # The script installs Node for Windows, kubectl and actionlint with micromamba.
+    # The script installs kubectl and actionlint with micromamba.
     - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
       with:
         init-shell: none
