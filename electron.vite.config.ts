@@ -91,6 +91,9 @@ const lazySourceChunks = Object.entries(lazySources).map(([name, pattern]) => ({
   includeDependenciesRecursively: false,
 }));
 
+/** An entry's own code runs after the chunks that it requires, so this check needs a chunk of its own to run first. */
+const nodeCheckChunk = { name: 'check-node', test: /[/\\]library[/\\]check-node\.ts$/ };
+
 const REQUIRE_STATEMENT = /\b(?:let|const|var) ([\w$]+) = require\("([^"]+)"\);$/gm;
 
 const isLazyModule = (id: string): boolean =>
@@ -146,7 +149,7 @@ export default defineConfig({
     build: {
       outDir: at('out/main'),
       license,
-      // Electron 45 embeds Node 24.
+      // The desktop tests also run on Electron 41, which embeds Node 24.
       target: 'node24',
       externalizeDeps: false,
       minify: false,
@@ -166,7 +169,7 @@ export default defineConfig({
           // This only escapes non-ASCII characters, which make a whole file slower to load.
           minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
           comments: { legal: true, annotation: false, jsdoc: false },
-          codeSplitting: { groups: [...lazyChunks, ...lazySourceChunks] },
+          codeSplitting: { groups: [nodeCheckChunk, ...lazyChunks, ...lazySourceChunks] },
           entryFileNames: '[name].js',
           chunkFileNames: 'chunks/[name]-[hash].js',
         },
@@ -177,6 +180,7 @@ export default defineConfig({
     build: {
       outDir: at('out/preload'),
       license,
+      target: 'node24',
       externalizeDeps: false,
       rolldownOptions: {
         input: { preload: at('src/hosts/electron/preload.ts') },
@@ -196,7 +200,8 @@ export default defineConfig({
     build: {
       outDir: at('out/renderer'),
       license,
-      target: 'es2024',
+      // This rewrites `using` in libraries, because Safari cannot parse it.
+      target: 'es2025',
       minify: true,
       chunkSizeWarningLimit: 6000,
       rolldownOptions: {

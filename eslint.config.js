@@ -22,7 +22,7 @@ export default tseslint.config(
   {
     files: ['**/*.ts', '**/*.mjs', '**/*.js', '**/*.vue'],
     plugins: { '@typescript-eslint': tseslint.plugin },
-    languageOptions: { parser: tseslint.parser, ecmaVersion: 2023, sourceType: 'module' },
+    languageOptions: { parser: tseslint.parser, ecmaVersion: 2026, sourceType: 'module' },
     rules: generalRules,
   },
   ...vue.configs['flat/essential'].map((config) => ({ ...config, files: ['src/**/*.vue'] })),
@@ -30,7 +30,7 @@ export default tseslint.config(
     files: ['src/**/*.vue'],
     languageOptions: {
       parser: vueParser,
-      parserOptions: { parser: tseslint.parser, ecmaVersion: 2023, sourceType: 'module' },
+      parserOptions: { parser: tseslint.parser, ecmaVersion: 2026, sourceType: 'module' },
     },
     rules: {
       ...sourceRules,

@@ -17,10 +17,12 @@ function fail(line) {
   process.exit(1);
 }
 
-/** Node 26 is required. Only the versions that are known to fail, which lack zstd, are refused. */
+/**
+ * Tests the same built-ins as src/core/base/built-ins.ts. A version number would not tell: Electron 41 reports Node 24
+ * and has them, but plain Node 24 does not.
+ */
 function checkNode() {
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  if (major >= 24 || (major === 22 && minor >= 15)) return;
+  if ('fromBase64' in Uint8Array && 'getOrInsertComputed' in Map.prototype) return;
   fail(`Node 26 or later is required, but this is Node ${process.versions.node}. Upgrade Node`);
 }
 

@@ -59,6 +59,15 @@ describeWithPrerequisites(['chromium'], 'the web host in Chromium', () => {
     await page.waitForFunction(() => localStorage.getItem('zooscope.key') !== null);
   };
 
+  test.each(['delete Uint8Array.fromBase64; delete Uint8Array.fromHex', 'delete Map.prototype.getOrInsertComputed'])(
+    'says that the browser is too old after `%s`',
+    async (script) => {
+      await page.addInitScript(script);
+      await page.goto(address);
+      expect(await page.locator('body').innerText()).toMatch(/^This browser is too old.*\n+此浏览器版本过旧.*$/);
+    },
+  );
+
   test('removes the token from the URL, and hides the cookie from scripts', async () => {
     const response = await page.goto(address);
     expect(response?.status()).toBe(200);

@@ -2,6 +2,7 @@
  * The entry point of `zooscope/client`: a ZooKeeper client for Node, and recipes that build on it. See docs/reference/client.md.
  */
 
+import './check-node.ts';
 import type { CancelSignal } from '../../core/base/signal.ts';
 import type { AuthInfo, ZooKeeper } from '../../core/client/api.ts';
 import { connectZooKeeper } from '../../core/client/connect-zookeeper.ts';

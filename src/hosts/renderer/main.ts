@@ -1,6 +1,7 @@
 /** The entry point of the renderer. */
 
-// Import the features first, so that their styles load before the theme's styles.
+import './check-browser.ts';
+// Import the features next, so that their styles load before the theme's styles.
 import './features.ts';
 import './languages.ts';
 import { openLinkToBackendHost } from '../../app/shared/view/api/open-link.ts';

@@ -61,6 +61,13 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
     }
   });
 
+  test('names the required Node when it is imported on one that lacks the built-ins', async () => {
+    const script = `for (const name of ['fromBase64', 'fromHex']) delete Uint8Array[name]; require('zooscope/client');`;
+    await expect(run(process.execPath, ['-e', script], { cwd: folder })).rejects.toThrow(
+      'Error: zooscope/client requires Node 26 or later',
+    );
+  });
+
   test('reports why connecting failed and what listeners throw, and lets the program release its lock and exit', async () => {
     writeFileSync(
       join(folder, 'careless.mjs'),

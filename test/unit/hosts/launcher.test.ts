@@ -159,18 +159,23 @@ test('the launcher explains a package that has neither build nor sources', () =>
   expect(stderr).toMatch(/^zooscope: .*does not contain the built app.*--ignore-scripts.*\n$/);
 });
 
-function runWithNodeVersion(version: string) {
-  const script = `Object.defineProperty(process.versions, 'node', { value: '${version}' }); await import(${JSON.stringify(pathToFileURL(join(root, 'bin', 'zooscope.js')))})`;
+/** Runs the launcher on a runtime that reports Node 24, after the script `setup`. */
+function runAsNode24(setup = '') {
+  const script = `Object.defineProperty(process.versions, 'node', { value: '24.14.0' }); ${setup}; await import(${JSON.stringify(pathToFileURL(join(root, 'bin', 'zooscope.js')))})`;
   return spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
 }
 
-test.each(['20.20.2', '22.14.0', '23.7.0'])('the launcher rejects Node %s with one line', (version) => {
-  expect(runWithNodeVersion(version)).toMatchObject({
-    status: 1,
-    stderr: `zooscope: Node 26 or later is required, but this is Node ${version}. Upgrade Node\n`,
-  });
-});
+test.each(['Uint8Array.fromBase64', 'Map.prototype.getOrInsertComputed'])(
+  'the launcher rejects a Node without %s with one line, and builds nothing',
+  (builtIn) => {
+    expect(runAsNode24(`delete ${builtIn}`)).toMatchObject({
+      status: 1,
+      stderr: 'zooscope: Node 26 or later is required, but this is Node 24.14.0. Upgrade Node\n',
+    });
+    expect(countBuilds()).toBe(0);
+  },
+);
 
-test.each(['22.15.0', '24.0.0', '26.0.0'])('the launcher runs on Node %s', (version) => {
-  expect(runWithNodeVersion(version).status).toBe(5);
+test('the launcher runs on a Node 24 that has the built-ins, as that of Electron 41 does', () => {
+  expect(runAsNode24().status).toBe(5);
 });
