@@ -1,16 +1,15 @@
-/** Base64 encoding (RFC 4648, with padding), which matches the output of java.util.Base64 in digest ACL ids. */
-
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-
-export function toBase64(bytes: Uint8Array): string {
-  let out = '';
-  for (let i = 0; i < bytes.length; i += 3) {
-    const left = bytes.length - i;
-    const group = ((bytes[i] as number) << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0);
-    out += ALPHABET[(group >> 18) & 63];
-    out += ALPHABET[(group >> 12) & 63];
-    out += left > 1 ? ALPHABET[(group >> 6) & 63] : '=';
-    out += left > 2 ? ALPHABET[group & 63] : '=';
+/**
+ * Decodes Base64 that is exactly what `Uint8Array.prototype.toBase64` writes (RFC 4648): the standard alphabet, with
+ * padding, and without whitespace or stray bits in the last digit.
+ *
+ * @returns Null for any other text.
+ */
+export function parseCanonicalBase64(text: string): Uint8Array | null {
+  try {
+    const bytes = Uint8Array.fromBase64(text, { lastChunkHandling: 'strict' });
+    // Even the strict decoder skips whitespace.
+    return text.length === 4 * Math.ceil(bytes.length / 3) ? bytes : null;
+  } catch {
+    return null;
   }
-  return out;
 }

@@ -34,25 +34,6 @@ export function areBytesEqual(a: Uint8Array, b: Uint8Array): boolean {
   return true;
 }
 
-/** Encodes bytes as lowercase hexadecimal, two digits per byte. */
-export function toHex(bytes: Uint8Array): string {
-  let out = '';
-  for (const byte of bytes) out += byte.toString(16).padStart(2, '0');
-  return out;
-}
-
-/**
- * Decodes a hexadecimal string.
- *
- * @throws RangeError if the text is not an even number of hex digits.
- */
-export function fromHex(text: string): Uint8Array {
-  if (!/^([0-9a-fA-F]{2})*$/.test(text)) throw new RangeError('expected pairs of hexadecimal digits');
-  const out = new Uint8Array(text.length / 2);
-  for (let i = 0; i < out.length; i++) out[i] = Number.parseInt(text.slice(i * 2, i * 2 + 2), 16);
-  return out;
-}
-
 /** Yields the contents of a byte stream without its first `count` bytes. */
 export async function* skipLeadingBytes(count: number, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let left = count;

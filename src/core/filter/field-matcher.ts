@@ -5,7 +5,6 @@ import { readSettings, type Settings, type SettingsProblem } from '../values/fie
 import { selectFields, type SelectedField } from '../values/fields/select-fields.ts';
 import { listFieldConditions, type NodeFilter } from './filter.ts';
 import type { JsonPath } from './json-path.ts';
-import { escapeRegExp } from './regex-source.ts';
 import type { TextRange } from './text-pattern.ts';
 
 export interface FoundField extends TextRange {
@@ -42,7 +41,7 @@ function createNamePattern(path: JsonPath, isBinary: boolean): RegExp {
   const run = SIMPLE_RUN.exec(name)?.[0];
   if (run === undefined) return /[^]/;
   return new RegExp(
-    run === name && !isBinary ? `(?<![A-Za-z\\d])${escapeRegExp(run)}(?![A-Za-z\\d])` : escapeRegExp(run),
+    run === name && !isBinary ? `(?<![A-Za-z\\d])${RegExp.escape(run)}(?![A-Za-z\\d])` : RegExp.escape(run),
   );
 }
 

@@ -1,6 +1,9 @@
 /** Writes literal texts and globs as regular expressions, which RE2 and JavaScript read alike. */
 
-/** Escapes a text so that a regular expression matches it literally. */
+/**
+ * Escapes a text for a pattern that RE2 runs or that users see. `RegExp.escape` writes `\uXXXX` for some characters,
+ * which RE2 rejects, and `\x61` for a leading `a`.
+ */
 export const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** Converts a glob. See `createGlobPattern` for its syntax. */

@@ -6,7 +6,7 @@
 import { unescapeDisplayText } from '../model/display-escape.ts';
 import { runSlicedTaskWithoutPausing, type TimeSlicedTask } from '../tasks/time-slicer.ts';
 import { Expression } from './expression.ts';
-import { escapeRegExp, globToRegexSource } from './regex-source.ts';
+import { globToRegexSource } from './regex-source.ts';
 
 export interface TextRange {
   readonly start: number;
@@ -27,7 +27,7 @@ const toFullRange = (text: string, matches: boolean): TextRange | null =>
   matches ? { start: 0, end: text.length } : null;
 
 export function createContainsPattern(text: string, ignoreCase: boolean): TextPattern {
-  const literal = new RegExp(escapeRegExp(text), ignoreCase ? 'iu' : 'u');
+  const literal = new RegExp(RegExp.escape(text), ignoreCase ? 'iu' : 'u');
   return {
     how: 'contains',
     text,

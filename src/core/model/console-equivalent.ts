@@ -1,6 +1,5 @@
 /** Formats an action from the UI as the equivalent console command. */
 
-import { toBase64 } from '../base/base64.ts';
 import { decodeUtf8Strict } from '../base/utf8.ts';
 import { joinAclEntries } from './acl-argument.ts';
 import { equalAcls, OPEN_ACL, type Acl } from './acl.ts';
@@ -41,7 +40,7 @@ function formatFileArgument(path: string): string {
 function formatValueArguments(path: string, data: Uint8Array): string {
   if (data.length > MAX_INLINE_BYTES) return formatFileArgument(path);
   const text = decodeUtf8Strict(data);
-  return text !== null ? quoteCommandArgument(text) : `-b ${quoteCommandArgument(toBase64(data))}`;
+  return text !== null ? quoteCommandArgument(text) : `-b ${quoteCommandArgument(data.toBase64())}`;
 }
 
 const formatAclArgument = (acl: readonly Acl[]): string => quoteCommandArgument(joinAclEntries(acl));

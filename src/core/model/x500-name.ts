@@ -4,7 +4,7 @@
  * in reverse order. If an attribute has no keyword such as CN, it is written as its OID with a hex-encoded DER value.
  */
 
-import { toDataView, toHex } from '../base/bytes.ts';
+import { toDataView } from '../base/bytes.ts';
 import { DerTag, readDerElement, readDerElements, decodeDerOid, type DerElement } from '../base/der.ts';
 import { decodeLatin1, fromCodeUnits } from '../base/latin1.ts';
 import { decodeUtf8 } from '../base/utf8.ts';
@@ -71,7 +71,7 @@ function formatAttribute(attribute: DerElement): string | null {
   if (oid === null || value === undefined) return null;
   const keyword = KEYWORDS_BY_OID.get(oid);
   const decode = DECODERS_BY_TAG.get(value.tag);
-  if (keyword === undefined || decode === undefined) return `${keyword ?? oid}=#${toHex(value.bytes)}`;
+  if (keyword === undefined || decode === undefined) return `${keyword ?? oid}=#${value.bytes.toHex()}`;
   return `${keyword}=${escapeX500Value(decode(value.contents))}`;
 }
 

@@ -3,7 +3,6 @@
  * most of those forms, but compares the ID as a string with its own (X509AuthenticationProvider.matches).
  */
 
-import { fromHex, toHex } from '../base/bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { escapeX500Value, KEYWORDS_BY_OID } from './x500-name.ts';
 
@@ -28,7 +27,7 @@ function unescapeValue(text: string): string {
   return (/^"(.*)"$/s.exec(trimmed)?.[1] ?? trimmed).replace(
     /((?:\\x?[\da-fA-F]{2})+)|\\(.)/gs,
     (_escape, bytes: string | undefined, char: string) =>
-      bytes === undefined ? char : decodeUtf8(fromHex(bytes.replace(/\\x?/g, '').toLowerCase())),
+      bytes === undefined ? char : decodeUtf8(Uint8Array.fromHex(bytes.replace(/\\x?/g, ''))),
   );
 }
 
@@ -40,7 +39,7 @@ function formatAttribute(type: string, text: string): string | null {
   const [oid, tag] = ENCODED_ATTRIBUTES[keyword] ?? [];
   const bytes = encodeUtf8(value);
   if (oid === undefined || bytes.length > MAX_SHORT_DER_LENGTH) return null;
-  return `${oid}=#${tag}${toHex(Uint8Array.of(bytes.length))}${toHex(bytes)}`;
+  return `${oid}=#${tag}${Uint8Array.of(bytes.length).toHex()}${bytes.toHex()}`;
 }
 
 /**

@@ -18,17 +18,9 @@ export interface Sha256Hasher {
   hex(): string;
 }
 
-/** The platform's native Base64 implementation (RFC 4648, with padding). */
-export interface Base64Codec {
-  encode(bytes: Uint8Array): string;
-  /** Decodes base64. Returns null if any part of the text is invalid. */
-  decode(text: string): Uint8Array | null;
-}
-
 /** The platform functions that every transfer uses. */
 export interface TransferPlatformUtils {
   readonly sha256: () => Sha256Hasher;
-  readonly base64: Base64Codec;
   /** Lets other tasks on this thread run. */
   readonly yieldToEventLoop: () => Promise<void>;
   /** Most jobs do not need the YAML parser, which is slow to load. */

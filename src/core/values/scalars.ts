@@ -3,7 +3,7 @@
  * edited and searched like any other text.
  */
 
-import { concatBytes, EMPTY_BYTES, fromHex, toDataView } from '../base/bytes.ts';
+import { concatBytes, EMPTY_BYTES, toDataView } from '../base/bytes.ts';
 import { GrowableByteWriter, SequentialByteReader, hasMagicBytes } from './byte-streams.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import { decodeUtf8OrThrow, tryDecodePlainText } from './charsets/unicode.ts';
@@ -15,8 +15,8 @@ import { ValueError, assertWellFormed } from './value-error.ts';
 /** The maximum encoded length of a string with a 2-byte length prefix. */
 const MAX_SHORT_STRING_BYTES = 0xffff;
 /** The header of an object stream, followed by TC_STRING or TC_LONGSTRING. */
-const STRING_HEADER = fromHex('aced000574');
-const LONG_STRING_HEADER = fromHex('aced00057c');
+const STRING_HEADER = Uint8Array.fromHex('aced000574');
+const LONG_STRING_HEADER = Uint8Array.fromHex('aced00057c');
 
 /** Reads a string that must fill the rest of the input, and returns it as UTF-8. */
 function readLastString(input: SequentialByteReader, lengthBytes: number): Uint8Array {
@@ -116,14 +116,14 @@ function createIntegerCodec(label: string, layout: IntegerLayout): ValueLayerCod
 function createBoxedNumberHeader(className: string, serialVersionUid: string, typeCode: string): Uint8Array {
   const utf = (text: string): Uint8Array => javaUtfCodec.wrap(encodeUtf8(text));
   return concatBytes([
-    fromHex('aced00057372'),
+    Uint8Array.fromHex('aced00057372'),
     utf(className),
-    fromHex(`${serialVersionUid}020001`),
+    Uint8Array.fromHex(`${serialVersionUid}020001`),
     encodeUtf8(typeCode),
     utf('value'),
-    fromHex('7872'),
+    Uint8Array.fromHex('7872'),
     utf('java.lang.Number'),
-    fromHex('86ac951d0b94e08b0200007870'),
+    Uint8Array.fromHex('86ac951d0b94e08b0200007870'),
   ]);
 }
 

@@ -2,7 +2,6 @@
 
 import { getErrorText } from '../../core/base/keyed-message.ts';
 import { kerberosMessages } from '../../core/messages/kerberos.ts';
-import { toBase64 } from '../../core/base/base64.ts';
 import { decodeLatin1 } from '../../core/base/latin1.ts';
 import type { SaslExchange, SaslStep } from '../../core/client/sasl.ts';
 import { parseServerPrincipal } from '../../core/model/kerberos-principal.ts';
@@ -79,7 +78,7 @@ export class GssExchange implements SaslExchange {
     }
     if (decodeLatin1(token).includes('algorithm=md5-sess'))
       return { kind: 'refused', reason: kerberosMessages.serverUsesDigest() };
-    return this.#step(toBase64(token));
+    return this.#step(token.toBase64());
   }
 
   denied(): SaslStep {
@@ -107,6 +106,6 @@ export class GssExchange implements SaslExchange {
       this.#sentLast = true;
       this.#options.onUser(reply.user);
     }
-    return { kind: 'response', token: Uint8Array.from(atob(reply.token), (byte) => byte.charCodeAt(0)) };
+    return { kind: 'response', token: Uint8Array.fromBase64(reply.token) };
   }
 }

@@ -3,7 +3,6 @@
 import { Buffer } from 'node:buffer';
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { keyFileMessages } from '../../core/messages/key-files.ts';
-import { toBase64 } from '../../core/base/base64.ts';
 import { CRYPTO_RUNTIME_TEXT } from '../runtime/crypto-library.ts';
 import { createDamagedKeyFileError } from './asn1.ts';
 import { decryptWithCipher } from './ciphers.ts';
@@ -105,7 +104,7 @@ function decryptTraditionalKey(
   const plain = decryptWithCipher(cipher, derivePemKey(password, iv.subarray(0, 8), cipher.keyBytes), iv, bytes);
   if (plain === null || !looksLikePrivateKeyDer(plain)) throw createWrongPasswordError();
   try {
-    return createPrivateKey(formatPemBlock(label, toBase64(plain)));
+    return createPrivateKey(formatPemBlock(label, plain.toBase64()));
   } catch {
     throw new Unreadable(keyFileMessages.corruptOrUnsupportedKey({ runtime: CRYPTO_RUNTIME_TEXT }));
   }

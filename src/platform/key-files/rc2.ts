@@ -3,10 +3,8 @@
  * PKCS#12 files, but Node's OpenSSL no longer includes it. RC2 is insecure, and is used here only to read such files.
  */
 
-import { fromHex } from '../../core/base/bytes.ts';
-
 /** A permutation derived from the digits of pi (RFC 2268, section 2). */
-const PI_TABLE = fromHex(
+const PI_TABLE = Uint8Array.fromHex(
   'd978f9c419ddb5ed28e9fd794aa0d89dc67e37832b76538e624c6488448bfba2179a59f587b34f1361456d8d09817d32bd8f40eb86b77b0bf09521225c6b4e82' +
     '54d66593ce60b21c7356c014a78cf1dc1275ca1f3bbee4d1423dd430a33cb6266fbf0eda4669075727f21d9bbc944303f811c7f690ef3ee706c3d52fc8661ed7' +
     '08e8eade8052eef784aa72ac354d6a2a961ad2715a1549744b9fd05e0418a4ecc2e0416e0f51cbcc2491af50a1f47039997c3a8523b8b47afc02365b25559731' +

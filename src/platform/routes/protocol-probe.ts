@@ -6,7 +6,6 @@
 
 import type { MessageText } from '../../core/base/keyed-message.ts';
 import { tlsMessages } from '../../core/messages/tls.ts';
-import { fromHex } from '../../core/base/bytes.ts';
 import { encodeUtf8 } from '../../core/base/utf8.ts';
 import type { ServerAddress, Transport, ConnectAttemptFailure } from '../../core/client/transport.ts';
 import { nodeJsClock } from '../runtime/node-clock.ts';
@@ -22,7 +21,7 @@ const RUOK_PROBE = encodeUtf8('ruok\n');
  * A minimal TLS 1.2 ClientHello (RFC 5246, 7.4.1.2). It offers one cipher suite but omits an extension that the suite
  * needs, so a TLS server replies with an alert immediately and does no expensive work.
  */
-const TLS_HELLO_PROBE = fromHex(`160301002d010000290303${'5a'.repeat(32)}000002c02b0100`);
+const TLS_HELLO_PROBE = Uint8Array.fromHex(`160301002d010000290303${'5a'.repeat(32)}000002c02b0100`);
 
 const PROBE_TIMEOUT_MS = 2_000;
 const PROBE_CACHE_TTL_MS = 120_000;

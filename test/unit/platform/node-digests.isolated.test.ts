@@ -1,13 +1,12 @@
 import * as crypto from 'node:crypto';
 import { expect, test, vi } from 'vitest';
-import { toHex } from '#core/base/bytes.ts';
 import { nodeJsMessageDigests } from '#platform/runtime/node-digests.ts';
 
 vi.mock('node:crypto', async (importOriginal) => ({ ...(await importOriginal<object>()), getHashes: () => [] }));
 
 test.each([224, 256, 384, 512])('SHA3-%i matches OpenSSL in a runtime that lacks it, as Electron does', (bits) => {
   const message = Uint8Array.from({ length: 200 }, (_, index) => index);
-  expect(toHex(nodeJsMessageDigests.digest(`SHA3-${bits}`, message)!)).toBe(
+  expect(nodeJsMessageDigests.digest(`SHA3-${bits}`, message)!.toHex()).toBe(
     crypto.createHash(`sha3-${bits}`).update(message).digest('hex'),
   );
 });

@@ -8,7 +8,6 @@ import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { networkMessages } from '#core/messages/network.ts';
-import { toHex } from '#core/base/bytes.ts';
 import { resolveAppDataDirectory } from '#platform/files/data-directory.ts';
 import { askLockHolderToStop, acquireInstanceLock } from '#platform/files/instance-lock.ts';
 import { nodeSha1Hasher } from '#platform/runtime/node-hash.ts';
@@ -130,7 +129,7 @@ describe('the resolver', () => {
 
 test('sha1 returns the 20-byte digest as a plain Uint8Array', async () => {
   const digest = await nodeSha1Hasher.sha1(new TextEncoder().encode('abc'));
-  expect(toHex(digest)).toBe('a9993e364706816aba3e25717850c26c9cd0d89d');
+  expect(digest.toHex()).toBe('a9993e364706816aba3e25717850c26c9cd0d89d');
   expect(Object.getPrototypeOf(digest)).toBe(Uint8Array.prototype);
 });
 

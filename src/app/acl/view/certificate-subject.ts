@@ -14,7 +14,7 @@ export function readSubjectOfCertificateFile(bytes: Uint8Array): string | null {
   const base64 = PEM_CERTIFICATE.exec(decodeTextFileLeniently(bytes))?.[1];
   if (base64 === undefined) return readCertificateSubject(bytes);
   try {
-    return readCertificateSubject(Uint8Array.from(atob(base64), (char) => char.charCodeAt(0)));
+    return readCertificateSubject(Uint8Array.fromBase64(base64));
   } catch {
     return null;
   }

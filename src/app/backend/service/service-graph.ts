@@ -187,7 +187,6 @@ function createJournal(
     openArchives: () => Promise.resolve(transfer.archivedChanges),
     listOtherFolders: transfer.listOtherHistories,
     hashData: (data) => hashNodeData(transfer.tools, data),
-    base64: transfer.tools.base64,
     onChanged: (operation) => emit('history.operation', operation),
     onEvicted: (notice) => notices.add('warning', 'HistoryFull', notice),
     onForgotten: (operationIds) =>

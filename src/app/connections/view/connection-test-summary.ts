@@ -24,8 +24,7 @@ export interface ServerConnectionTestSteps {
 }
 
 export function groupTestStepsByServer(steps: readonly ConnectionTestStep[]): ServerConnectionTestSteps[] {
-  const byServer = new Map<string | null, ConnectionTestStep[]>();
-  for (const entry of steps) byServer.set(entry.server, [...(byServer.get(entry.server) ?? []), entry]);
+  const byServer = Map.groupBy(steps, ({ server }) => server);
   const hasSeveralServers = [...byServer.keys()].filter((server) => server !== null).length > 1;
   const reportedCodes = new Set<string>();
   return [...byServer]

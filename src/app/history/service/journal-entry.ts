@@ -4,12 +4,13 @@
  */
 
 import * as v from 'valibot';
+import { parseCanonicalBase64 } from '#core/base/base64.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { computeCrc32OfText } from '#core/base/checksum.ts';
 import { AclSchema } from '../../shared/contract/shapes.ts';
 import { dropAuthId } from '#core/model/acl.ts';
 import { UsageError } from '#core/model/errors.ts';
-import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
+import type { AppendOnlyLog } from '#core/transfer/ports.ts';
 import type { JournalEntry } from '../contract/stored-changes.ts';
 import { dropListedAuthIds } from './written-acl.ts';
 
@@ -64,7 +65,7 @@ export function dropChecksum(line: string): string {
 }
 
 /** Formats an entry as one line, without a line ending. */
-export function formatJournalEntry(image: JournalEntry, base64: Base64Codec): string {
+export function formatJournalEntry(image: JournalEntry): string {
   const { stat, data, ttlMs, ...rest } = image;
   const plain = {
     ...stat,
@@ -79,7 +80,7 @@ export function formatJournalEntry(image: JournalEntry, base64: Base64Codec): st
     ...rest,
     acl: rest.acl?.map(dropAuthId) ?? null,
     after: dropListedAuthIds(rest.after),
-    data: data === null ? null : base64.encode(data),
+    data: data === null ? null : data.toBase64(),
     ttlMs: ttlMs === null ? null : ttlMs.toString(),
     stat: plain,
   }).slice(0, -1);
@@ -91,7 +92,7 @@ export function formatJournalEntry(image: JournalEntry, base64: Base64Codec): st
  *
  * @throws UsageError HistoryDamaged if the line is malformed or its checksum is wrong.
  */
-export function parseJournalEntry(text: string, base64: Base64Codec): JournalEntry {
+export function parseJournalEntry(text: string): JournalEntry {
   const damaged = (): UsageError => new UsageError('HistoryDamaged', jobMessages.corruptHistory());
 
   const checksumAt = text.lastIndexOf(CHECKSUM_FIELD);
@@ -108,7 +109,7 @@ export function parseJournalEntry(text: string, base64: Base64Codec): JournalEnt
   if (!parsed.success) throw damaged();
 
   const { data, ...rest } = parsed.output;
-  const bytes = data === null ? null : base64.decode(data);
+  const bytes = data === null ? null : parseCanonicalBase64(data);
   if (data !== null && bytes === null) throw damaged();
   return { ...rest, data: bytes };
 }
@@ -117,14 +118,14 @@ export function parseJournalEntry(text: string, base64: Base64Codec): JournalEnt
 const AUTH_ID_PATTERN = /"scheme":"auth","id":"(?!")|\\"auth\\",\\"(?!\\"\])/;
 
 /** Rewrites an operation's file if an `auth` entry in it has a password. Damaged lines stay as they are. */
-export async function removeStoredPasswords(log: AppendOnlyLog, base64: Base64Codec): Promise<void> {
+export async function removeStoredPasswords(log: AppendOnlyLog): Promise<void> {
   let isAffected = false;
   for await (const line of log.read()) isAffected ||= AUTH_ID_PATTERN.test(line);
   if (!isAffected) return;
   const lines: string[] = [];
   for await (const line of log.read()) {
     try {
-      lines.push(formatJournalEntry(parseJournalEntry(line, base64), base64));
+      lines.push(formatJournalEntry(parseJournalEntry(line)));
     } catch {
       lines.push(line);
     }

@@ -18,14 +18,8 @@ function toRunKey({ operationId, jobId, profileId, target, jobSide }: HistoryOpe
 
 /** Returns the runs of each operation of a store, oldest first. */
 export function groupRuns(store: JournalStore): Runs[] {
-  const groups = new Map<string, [StoredOperation, ...StoredOperation[]]>();
-  for (const stored of store.operations.values()) {
-    const key = toRunKey(stored.operation);
-    const runs = groups.get(key);
-    if (runs === undefined) groups.set(key, [stored]);
-    else runs.push(stored);
-  }
-  return [...groups.values()];
+  const groups = Map.groupBy(store.operations.values(), ({ operation }) => toRunKey(operation));
+  return [...groups.values()] as [StoredOperation, ...StoredOperation[]][];
 }
 
 /** @param operationId The ID of any of the runs. */

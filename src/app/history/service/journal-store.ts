@@ -5,7 +5,7 @@
 
 import type { Logger } from '#core/base/logger.ts';
 import { ZooError } from '#core/model/errors.ts';
-import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
+import type { AppendOnlyLog } from '#core/transfer/ports.ts';
 import type { HistoryFolder, SharedAppendLog } from '../../shared/service/ports.ts';
 import { getUndoId, type HistoryOperation } from '../contract/history.ts';
 import { parseJournalEntry, removeStoredPasswords, type JournalEntry } from './journal-entry.ts';
@@ -33,7 +33,6 @@ export interface StoredOperation {
 
 export interface JournalStoreDeps {
   readonly folder: HistoryFolder;
-  readonly base64: Base64Codec;
   readonly logger: Logger;
   /** Whether this process records its operations here. */
   readonly isOwn: boolean;
@@ -143,7 +142,7 @@ export class JournalStore {
   /** Parses one line of an operation's file. Returns null if the line is damaged. */
   parse(line: string, operationId: string): JournalEntry | null {
     try {
-      return parseJournalEntry(line, this.#deps.base64);
+      return parseJournalEntry(line);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       this.#deps.logger.log('warn', 'skipping an unreadable entry in the undo history', { operationId });
@@ -247,7 +246,7 @@ export class JournalStore {
       if (!this.#operations.has(operationId)) continue;
       await this.#logFailure(operationId, async () => {
         const log = this.log(operationId);
-        await removeStoredPasswords(log, this.#deps.base64).finally(() => log.close());
+        await removeStoredPasswords(log).finally(() => log.close());
         cleaned.push(operationId);
       });
     }

@@ -18,7 +18,7 @@ import { findChange, mergeByTime, type HistoryChange } from '../core/changes.ts'
 import { UsageError, ZooError } from '#core/model/errors.ts';
 import type { ArchivedChanges, ArchivedOperation } from '../contract/stored-changes.ts';
 import type { HistoryFolder, HistoryLock } from '../../shared/service/ports.ts';
-import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
+import type { AppendOnlyLog } from '#core/transfer/ports.ts';
 import { createRandomId } from '../../shared/service/util/ids.ts';
 import { formatJournalEntry, type IndexedEntry, type JournalEntry } from './journal-entry.ts';
 import {
@@ -70,7 +70,6 @@ export interface UndoJournalDeps {
   readonly origin?: Operation['origin'];
   /** Set for a command. It evicts in batches, so that most writes need not read the index. */
   readonly isShortLived?: boolean | undefined;
-  readonly base64: Base64Codec;
   readonly hashData?: RunLineDeps['hashData'];
   readonly clock: Clock;
   readonly random: Random;
@@ -263,8 +262,8 @@ export class UndoJournal {
    */
   async *lines(operationId: string): AsyncGenerator<string> {
     const { store, runs } = await this.#require(operationId);
-    const { base64, hashData } = this.#deps;
-    yield* readJoinedLines(store, runs, { hashData, format: (entry) => formatJournalEntry(entry, base64) });
+    const { hashData } = this.#deps;
+    yield* readJoinedLines(store, runs, { hashData, format: formatJournalEntry });
   }
 
   /** Parses one line of an operation's file. Returns null if the line is damaged. */
@@ -419,10 +418,6 @@ export class UndoJournal {
 
   get logger(): Logger {
     return this.#deps.logger;
-  }
-
-  get base64(): Base64Codec {
-    return this.#deps.base64;
   }
 
   get hashData(): RunLineDeps['hashData'] {

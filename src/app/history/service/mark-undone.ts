@@ -2,13 +2,11 @@
 
 import { formatAcl } from '#core/model/acl.ts';
 import { ZooError } from '#core/model/errors.ts';
-import type { Base64Codec } from '#core/transfer/ports.ts';
 import type { HistoryOperation } from '../contract/history.ts';
 import { hashText, SortedHashes } from '../core/text-hashes.ts';
 import type { JournalEntry } from './journal-entry.ts';
 
 interface OperationStates {
-  readonly base64: Base64Codec;
   find(operationId: string | undefined): Promise<HistoryOperation | undefined>;
   operations(): Promise<readonly HistoryOperation[]>;
   listAll(): Promise<readonly HistoryOperation[]>;
@@ -61,14 +59,14 @@ async function hasSavedAll(journal: OperationStates, redoId: string, original: H
 
   try {
     const hashes: number[] = [];
-    for await (const entry of journal.entries(redoId)) hashes.push(hashSavedState(entry, journal.base64));
+    for await (const entry of journal.entries(redoId)) hashes.push(hashSavedState(entry));
     const saved = new SortedHashes(hashes);
 
     let count = 0;
     for await (const entry of journal.entries(original.operationId)) {
       count++;
       const isRestorable = !entry.isAncestor && !(entry.action === 'delete' && entry.kind === 'ephemeral');
-      if (isRestorable && !saved.has(hashSavedState(entry, journal.base64))) return false;
+      if (isRestorable && !saved.has(hashSavedState(entry))) return false;
     }
     return count >= original.nodes;
   } catch (error) {
@@ -77,8 +75,8 @@ async function hasSavedAll(journal: OperationStates, redoId: string, original: H
   }
 }
 
-function hashSavedState({ action, path, data, acl }: JournalEntry, base64: Base64Codec): number {
+function hashSavedState({ action, path, data, acl }: JournalEntry): number {
   if (action === 'create') return hashText(`${path} absent`);
   if (action === 'setAcl') return hashText(`${path} acl ${acl?.map(formatAcl).join()}`);
-  return hashText(`${path} data ${data === null ? '' : base64.encode(data)}`);
+  return hashText(`${path} data ${data === null ? '' : data.toBase64()}`);
 }

@@ -3,7 +3,7 @@
 import type { HistoryOperation, OperationOutcome } from '../contract/history.ts';
 import { ZooError } from '#core/model/errors.ts';
 import type { ZnodeBeforeImage, UndoBeforeImageStore } from '#core/transfer/api.ts';
-import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
+import type { AppendOnlyLog } from '#core/transfer/ports.ts';
 import { formatJournalEntry, parseJournalEntry } from './journal-entry.ts';
 import type { JournalStore } from './journal-store.ts';
 
@@ -33,7 +33,6 @@ export interface InProgressJournalOperation extends UndoBeforeImageStore {
 
 /** The undo journal's methods that are needed to write one operation. */
 interface OperationStore {
-  readonly base64: Base64Codec;
   readonly ownStore: Pick<JournalStore, 'pack' | 'readLines' | 'rewrite' | 'markUndoIncomplete'>;
   start(operation: HistoryOperation): Promise<AppendOnlyLog>;
   finish(log: AppendOnlyLog, operation: HistoryOperation, fileBytes: number): Promise<void>;
@@ -93,9 +92,7 @@ export class JournalOperationWriter implements InProgressJournalOperation {
     if (this.#discarded.size > 0) for (const image of images) this.#discarded.delete(toWriteKey(image));
 
     const log = await this.open();
-    const lines = images.map((image) =>
-      formatJournalEntry({ ...image, after: image.after ?? null }, this.#journal.base64),
-    );
+    const lines = images.map((image) => formatJournalEntry({ ...image, after: image.after ?? null }));
     const packed = await this.#journal.ownStore.pack(lines);
     await log.append(packed);
 
@@ -147,7 +144,7 @@ export class JournalOperationWriter implements InProgressJournalOperation {
 
   /** Yields the lines of the file without the discarded entries, and adds them to `size`. */
   async *#packRemaining(log: AppendOnlyLog, size: OperationSize): AsyncGenerator<string> {
-    const { ownStore, base64 } = this.#journal;
+    const { ownStore } = this.#journal;
     const batch: string[] = [];
     let length = 0;
     const packBatch = async (): Promise<string[]> => {
@@ -158,7 +155,7 @@ export class JournalOperationWriter implements InProgressJournalOperation {
     };
 
     for await (const line of ownStore.readLines(log)) {
-      const entry = parseJournalEntry(line, base64);
+      const entry = parseJournalEntry(line);
       if (this.#discarded.has(toWriteKey(entry))) continue;
 
       size.nodes++;

@@ -38,10 +38,7 @@ export function parsePastedHex(text: string): Uint8Array | null {
   if (digits === '') return null;
   const packed = digits.split(' ').map((part) => (part.length === 1 ? `0${part}` : part));
   if (!packed.every((part) => /^([0-9a-f]{2})+$/i.test(part))) return null;
-  const all = packed.join('');
-  const out = new Uint8Array(all.length / 2);
-  for (let i = 0; i < out.length; i++) out[i] = Number.parseInt(all.slice(i * 2, i * 2 + 2), 16);
-  return out;
+  return Uint8Array.fromHex(packed.join(''));
 }
 
 /**

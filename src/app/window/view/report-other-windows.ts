@@ -1,7 +1,6 @@
 /** In a browser, says what another window or a restart has done to a connection, and keeps its unsaved text to copy. */
 
 import { watch } from 'vue';
-import { toHex } from '#core/base/bytes.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { formatAcl } from '#core/model/acl.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
@@ -67,7 +66,7 @@ export function reportOtherWindows(): void {
     }
     for (const { path, data } of edits) {
       const bytes = data ?? new Uint8Array();
-      const run = (): void => void copy(decodeValueAsText(bytes).text ?? toHex(bytes));
+      const run = (): void => void copy(decodeValueAsText(bytes).text ?? bytes.toHex());
       warn(t('workbench.elsewhere.unsaved', { name, path: formatZnodePath(path) }), {
         label: t('workbench.elsewhere.copy'),
         run,

@@ -4,10 +4,10 @@
  */
 
 import * as v from 'valibot';
+import { parseCanonicalBase64 } from '#core/base/base64.ts';
 import type { CancelTimerFn } from '#core/base/clock.ts';
 import { getErrorMessage } from '#core/base/error-info.ts';
 import { storedFileMessages } from '#core/messages/stored-files.ts';
-import type { Base64Codec } from '#core/transfer/ports.ts';
 import { EnsembleTarget, isSameTarget } from '../../connections/contract/target.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import type { ProfilesService } from '../../connections/service/profiles/profiles-service.ts';
@@ -50,20 +50,20 @@ interface DraftDeps {
   readonly hooks: AppLifecycleHooks;
 }
 
-function encodeDraft(draft: ZnodeDraft, base64: Base64Codec): string {
+function encodeDraft(draft: ZnodeDraft): string {
   // The replacer reads the original value, because JSON.stringify has already called a Buffer's toJSON.
   return JSON.stringify(draft, function replace(this: Record<string, unknown>, key, value: unknown) {
     const original = this[key];
-    if (original instanceof Uint8Array) return { base64: base64.encode(original) };
+    if (original instanceof Uint8Array) return { base64: original.toBase64() };
     return typeof value === 'bigint' ? { int64: String(value) } : value;
   });
 }
 
 /** Returns null if the text is damaged. */
-function decodeDraft(text: string, base64: Base64Codec): ZnodeDraft | null {
+function decodeDraft(text: string): ZnodeDraft | null {
   const revive = (_key: string, value: unknown): unknown => {
     const tagged = (value ?? {}) as { base64?: string; int64?: string };
-    if (tagged.base64 !== undefined) return base64.decode(tagged.base64) ?? value;
+    if (tagged.base64 !== undefined) return parseCanonicalBase64(tagged.base64) ?? value;
     return tagged.int64 === undefined ? value : BigInt(tagged.int64);
   };
   try {
@@ -112,7 +112,6 @@ function openDrafts({ ports, notices, profiles, hooks }: DraftDeps) {
 
 export function createDraftHandlers(deps: DraftDeps): CommandHandlersFor<keyof typeof draftCommands> {
   const { ports, profiles, connections } = deps;
-  const { base64 } = ports.transfer.tools;
   const isDesktop = ports.app.host === 'electron';
   const update = openDrafts(deps);
 
@@ -134,7 +133,7 @@ export function createDraftHandlers(deps: DraftDeps): CommandHandlersFor<keyof t
         }),
       );
       const drafts = own.flatMap(({ id, storedAtMs, draft: text }, at) => {
-        const draft = matches[at] === true ? decodeDraft(text, base64) : null;
+        const draft = matches[at] === true ? decodeDraft(text) : null;
         return draft === null ? [] : [{ id, storedAtMs, draft }];
       });
       return { drafts, otherTarget: matches.filter((isMatch) => !isMatch).length };
@@ -143,7 +142,7 @@ export function createDraftHandlers(deps: DraftDeps): CommandHandlersFor<keyof t
       const { profile, target } = connections.get(connectionId);
       if (!isDesktop || !(await profiles.list()).some((saved) => saved.id === profile.id)) return null;
       const storedAtMs = ports.clock.wallMs();
-      const entry = { id, profileId: profile.id, target, storedAtMs, draft: encodeDraft(draft, base64) };
+      const entry = { id, profileId: profile.id, target, storedAtMs, draft: encodeDraft(draft) };
       const stored = await update((drafts) => {
         const others = drafts.filter((other) => other.id !== id);
         const bytes = others.reduce((sum, other) => sum + other.draft.length, entry.draft.length);

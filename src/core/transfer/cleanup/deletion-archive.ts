@@ -84,11 +84,10 @@ export class DeletionArchive {
   async write(records: readonly NodeRecord[]): Promise<void> {
     const header = this.fileBytes === 0 ? await formatLiveExportHeader(this.#run, this.#at, false, this.#purpose) : '';
 
-    const { deps } = this.#run;
     let text = header;
     this.#isWritable = false;
     for (const record of records) {
-      text += formatExportNodeLine(record, deps.tools.base64);
+      text += formatExportNodeLine(record);
       this.#totals.nodes++;
       this.#totals.bytes += record.data?.length ?? 0;
       if (record.changed) this.#totals.changed++;

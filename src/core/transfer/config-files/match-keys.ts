@@ -224,8 +224,7 @@ const restrictsAccess = (parent: readonly Acl[], acl: readonly Acl[]): boolean =
 const toRelative = (below: string, path: string): string => (below === '' ? path : toRelativePath(below, path));
 
 async function listRecords(file: ValidatedExportFile) {
-  const batches = [];
-  for await (const batch of file.records()) batches.push(batch);
+  const batches = await Array.fromAsync(file.records());
   return batches.flat();
 }
 

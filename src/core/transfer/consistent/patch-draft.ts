@@ -3,7 +3,6 @@
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { LineSplitter } from '../format/line-splitter.ts';
 import { parseExportLineJson, parseExportNode } from '../format/parse.ts';
-import type { Base64Codec } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import { compareInTraversalOrder } from '../../model/relative-path.ts';
 import type { ZnodePatch } from './change-tracker.ts';
@@ -24,7 +23,6 @@ const BACKSLASH = 0x5c;
 export async function* patchDraft(
   draft: AsyncIterable<Uint8Array>,
   patches: ReadonlyMap<string, ZnodePatch>,
-  base64: Base64Codec,
 ): AsyncGenerator<PatchedLine[]> {
   const remaining = [...patches.keys()].sort((a, b) => compareInTraversalOrder(b, a));
   const takePatch = (previous: NodeRecord | null): PatchedLine => ({
@@ -41,7 +39,7 @@ export async function* patchDraft(
       while (remaining.length > 0 && compareInTraversalOrder(remaining.at(-1) as string, path) < 0)
         out.push(takePatch(null));
       if (remaining.at(-1) !== path) out.push(line);
-      else out.push(takePatch(parseExportNode(parseExportLineJson(decodeUtf8(line)), base64)));
+      else out.push(takePatch(parseExportNode(parseExportLineJson(decodeUtf8(line)))));
     }
     yield out;
   }

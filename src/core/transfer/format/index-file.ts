@@ -105,7 +105,7 @@ async function indexZooscopeExport(
     isFileNormalized ? input.chunks(position) : skipLeadingBytes(position, normalizeTextStream(input.chunks()));
   // The file was read to its end without an error, so it has a header.
   return createIndexedFile(toExportFileInfo(reader.header as ExportHeader), index, (path, position, until) =>
-    readLineAt(input.name, chunksFrom(position), tools, path, until),
+    readLineAt(input.name, chunksFrom(position), path, until),
   );
 }
 
@@ -156,7 +156,6 @@ function createIndexedFile(
 async function readLineAt(
   name: string,
   chunks: AsyncIterable<Uint8Array>,
-  tools: TransferPlatformUtils,
   path: string,
   signal: CancelSignal | undefined,
 ): Promise<NodeRecord> {
@@ -165,7 +164,7 @@ async function readLineAt(
     throwIfCancelled(signal);
     const [line] = lines.push(chunk);
     if (line === undefined) continue;
-    const record = tryParseNode(line, tools);
+    const record = tryParseNode(line);
     if (record?.path === path) return record;
     break;
   }
@@ -173,9 +172,9 @@ async function readLineAt(
 }
 
 /** @returns Null if the line is not a valid znode line. */
-function tryParseNode(line: Uint8Array, { base64 }: TransferPlatformUtils): NodeRecord | null {
+function tryParseNode(line: Uint8Array): NodeRecord | null {
   try {
-    return parseExportNode(parseExportLineJson(decodeUtf8(line, 0, line.length - 1)), base64);
+    return parseExportNode(parseExportLineJson(decodeUtf8(line, 0, line.length - 1)));
   } catch (error) {
     if (error instanceof ExportLineProblem) return null;
     throw error;

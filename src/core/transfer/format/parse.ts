@@ -1,5 +1,6 @@
 /** Parses the lines of an export into records. Anything that violates the format is rejected with a specific reason. */
 
+import { parseCanonicalBase64 } from '../../base/base64.ts';
 import { prefixMessage, type MessageText } from '../../base/keyed-message.ts';
 import { exportFileMessages } from '../../messages/export-file.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
@@ -9,7 +10,6 @@ import { isExcludePatternList } from '../exclusions.ts';
 import type { Stat } from '../../model/stat.ts';
 import { getInvalidPathText } from '../../model/znode-path.ts';
 import { parseHexId } from '../../model/zxid.ts';
-import type { Base64Codec } from '../ports.ts';
 import { NODE_KINDS, type ArchivedWrite, type CreationRange, type NodeKind, type NodeRecord } from '../record.ts';
 import {
   ARCHIVED_JOB_KINDS,
@@ -137,14 +137,14 @@ function parseDecimal(value: unknown, name: string): string {
   return /^-?\d{1,20}$/.test(digits) ? digits : rejectLine(exportFileMessages.notCount({ name }));
 }
 
-export function parseExportNode(fields: Fields, base64: Base64Codec): NodeRecord {
+export function parseExportNode(fields: Fields): NodeRecord {
   const path = text(fields['path'], 'path');
   const problem = path === '' ? null : getInvalidPathText(`/${path}`);
   if (problem !== null) rejectLine(prefixMessage('path', problem));
   const kind = fields['kind'] === undefined ? 'persistent' : fields['kind'];
   if (!NODE_KINDS.includes(kind as NodeKind))
     rejectLine(exportFileMessages.invalidKind({ kind: JSON.stringify(kind) }));
-  const data = parseData(fields, base64);
+  const data = parseData(fields);
   return {
     path,
     kind: kind as NodeKind,
@@ -199,7 +199,7 @@ export function parseExportTrailer(fields: Fields): ExportTrailer & { readonly s
   };
 }
 
-function parseData(fields: Fields, base64: Base64Codec): Uint8Array | null {
+function parseData(fields: Fields): Uint8Array | null {
   const present =
     Number(fields['data'] !== undefined) +
     Number(fields['text'] !== undefined) +
@@ -208,7 +208,8 @@ function parseData(fields: Fields, base64: Base64Codec): Uint8Array | null {
   if (fields['text'] !== undefined) return encodeUtf8(text(fields['text'], 'text'));
   if (fields['base64'] !== undefined)
     return (
-      base64.decode(text(fields['base64'], 'base64')) ?? rejectLine(exportFileMessages.notBase64({ name: 'base64' }))
+      parseCanonicalBase64(text(fields['base64'], 'base64')) ??
+      rejectLine(exportFileMessages.notBase64({ name: 'base64' }))
     );
   return fields['data'] === null ? null : rejectLine(exportFileMessages.notNull({ name: 'data' }));
 }

@@ -53,7 +53,6 @@ type NodeCollector = (node: NodeRecord, line: number) => void;
 
 /** An incremental export parser for callers that supply the chunks themselves. */
 export class ExportReader {
-  readonly #tools: TransferPlatformUtils;
   readonly #hash: Sha256Hasher;
   readonly #edited: boolean;
   readonly #collect: NodeCollector | null;
@@ -78,7 +77,6 @@ export class ExportReader {
    */
   constructor(tools: TransferPlatformUtils, edited = false, collect: NodeCollector | null = null) {
     this.#collect = collect;
-    this.#tools = tools;
     this.#edited = edited;
     this.#hash = tools.sha256();
   }
@@ -183,7 +181,7 @@ export class ExportReader {
     if (text.startsWith(EXPORT_TRAILER_PREFIX)) return { kind: 'trailer', trailer: this.#verifyTrailer(text) };
     const fields = parseExportLineJson(text);
     if (isTrailer(fields)) return { kind: 'trailer', trailer: this.#verifyTrailer(text) };
-    let node = parseExportNode(fields, this.#tools.base64);
+    let node = parseExportNode(fields);
     // The lines of a change archive are in the order of the job's writes (see ChangeArchiveSorter).
     if (this.#header.options.changes !== undefined) node = { ...node, write: parseArchivedWrite(fields) };
     else if (this.#collect === null) this.#checkOrder(node.path);

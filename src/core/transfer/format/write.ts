@@ -4,7 +4,7 @@ import { encodeUtf8, decodeUtf8Strict } from '../../base/utf8.ts';
 import { equalIds, formatAcl, OPEN_ACL, equalAcls, parseAcl, type Acl } from '../../model/acl.ts';
 import type { Stat } from '../../model/stat.ts';
 import { formatHexId } from '../../model/zxid.ts';
-import type { Base64Codec, Sha256Hasher } from '../ports.ts';
+import type { Sha256Hasher } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import {
   TRAILER_CHECKSUM_PREFIX,
@@ -38,12 +38,12 @@ export function formatExportHeaderLine(header: ExportHeader): string {
   return `${JSON.stringify(fields)}\n`;
 }
 
-export function formatExportNodeLine(record: NodeRecord, base64: Base64Codec): string {
+export function formatExportNodeLine(record: NodeRecord): string {
   const { path, kind, ttlMs, data, acl, aclMasked, stat, changed } = record;
   let line = `{"path":${JSON.stringify(path)}`;
   if (kind !== 'persistent') line += `,"kind":"${kind}"`;
   if (ttlMs !== null) line += `,"ttlMs":${ttlMs}`;
-  line += formatDataField(data, base64);
+  line += formatDataField(data);
   if (acl === null) line += ',"acl":null';
   else if (!equalAcls(acl, OPEN_ACL)) line += `,"acl":${JSON.stringify(acl.map(formatAclEntry))}`;
   if (aclMasked) line += ',"aclMasked":true';
@@ -75,7 +75,7 @@ const formatNullableId = (id: bigint | null): string | null => (id === null ? nu
  * Formats znode data as a JSON field. The data is written as text if it is valid UTF-8 and the escaped text is not much
  * longer than base64 would be. Otherwise it is written as base64.
  */
-function formatDataField(data: Uint8Array | null, base64: Base64Codec): string {
+function formatDataField(data: Uint8Array | null): string {
   if (data === null) return ',"data":null';
   const text = decodeIfText(data);
   if (text !== null) {
@@ -85,7 +85,7 @@ function formatDataField(data: Uint8Array | null, base64: Base64Codec): string {
     const grownBytes = quoted.length - 2 - text.length;
     if (grownBytes <= data.length / 3 + ESCAPE_ALLOWANCE_BYTES) return `,"text":${quoted}`;
   }
-  return `,"base64":"${base64.encode(data)}"`;
+  return `,"base64":"${data.toBase64()}"`;
 }
 
 function decodeIfText(data: Uint8Array): string | null {

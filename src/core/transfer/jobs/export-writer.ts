@@ -138,7 +138,7 @@ export class ExportWriter {
 
     await to.rewrite(async (draft) => {
       await this.writeHeader(hasKinds, settled);
-      for await (const batch of patchDraft(draft, settled.patches, run.deps.tools.base64)) {
+      for await (const batch of patchDraft(draft, settled.patches)) {
         throwIfCancelled(run.control.signal);
         const lines = batch.map((line) => {
           if (line instanceof Uint8Array) return line;
@@ -193,7 +193,7 @@ export class ExportWriter {
   #formatNode(record: NodeRecord): string {
     this.#children += record.stat?.numChildren ?? 0;
     this.#run.cautions.recordExported(this.#spec.from.path, record);
-    return formatExportNodeLine(record, this.#run.deps.tools.base64);
+    return formatExportNodeLine(record);
   }
 
   #encode(text: string): Uint8Array {

@@ -40,7 +40,7 @@ export async function redactExport(
   deps: ExportRedactionDeps,
 ): Promise<void> {
   const names = new PathRedactor();
-  const renamed = await collectRenamedZnodes(input, names, tools, deps);
+  const renamed = await collectRenamedZnodes(input, names, deps);
   const siblings = new SiblingTracker();
   const writer = new RedactedExportWriter(output, tools, deps);
 
@@ -76,9 +76,9 @@ const PERCENT_SIGN = 0x25;
 const ENCODED_PATH_LINE = /^\{"path":"(?:[^"\\%]|\\.)*%/;
 
 /** Returns null for a damaged line, which the second pass reports. */
-function parseLine(line: string, tools: TransferPlatformUtils): NodeRecord | null {
+function parseLine(line: string): NodeRecord | null {
   try {
-    return parseExportNode(parseExportLineJson(line), tools.base64);
+    return parseExportNode(parseExportLineJson(line));
   } catch (error) {
     if (error instanceof ExportLineProblem) return null;
     throw error;
@@ -89,7 +89,6 @@ function parseLine(line: string, tools: TransferPlatformUtils): NodeRecord | nul
 async function collectRenamedZnodes(
   input: ExportInput,
   names: PathRedactor,
-  tools: TransferPlatformUtils,
   { signal }: ExportRedactionDeps,
 ): Promise<PlacedRecord[]> {
   const renamed: PlacedRecord[] = [];
@@ -100,7 +99,7 @@ async function collectRenamedZnodes(
     throwIfCancelled(signal);
     for (const bytes of splitter.push(chunk)) {
       const line = bytes.includes(PERCENT_SIGN) ? decodeUtf8(bytes) : '';
-      const record = ENCODED_PATH_LINE.test(line) ? parseLine(line, tools) : null;
+      const record = ENCODED_PATH_LINE.test(line) ? parseLine(line) : null;
       if (record === null) continue;
 
       const path = names.redact(record.path);
@@ -173,7 +172,7 @@ class RedactedExportWriter {
 
     for (const warning of warnings) report.warn(warning, toAbsolutePath(this.#roots.redacted, path));
 
-    this.#pendingText += formatExportNodeLine({ ...record, data, acl: null, aclMasked: false }, this.#tools.base64);
+    this.#pendingText += formatExportNodeLine({ ...record, data, acl: null, aclMasked: false });
     this.#bytes += dataLength;
     onNode?.({ path, kind, dataLength, warnings });
   }

@@ -7,17 +7,6 @@ const INDEXED_KEY = /^(.+?)\[(\d+)\]\.?(.*)$/s;
 
 const fingerprints = new WeakMap<Field, string>();
 
-export function groupBy<T>(items: readonly T[], toKey: (item: T) => string): Map<string, [T, ...T[]]> {
-  const groups = new Map<string, [T, ...T[]]>();
-  for (const item of items) {
-    const key = toKey(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return groups;
-}
-
 /** Returns a text that two fields share exactly if they mean the same. */
 export function getFingerprint(field: Field | undefined): string {
   if (field === undefined) return '';
@@ -77,12 +66,12 @@ function describeScalar(field: ScalarField): string {
 
 /** Returns a map's values by key. The keys `hosts[0]` and `hosts[1]` give one list, whose key is `hosts[]`. */
 export function groupValuesByKey({ entries }: MapField): Map<string, Field> {
-  const groups = groupBy(entries, ({ key }) => key.replace(INDEXED_KEY, '$1[]'));
+  const groups = Map.groupBy(entries, ({ key }) => key.replace(INDEXED_KEY, '$1[]'));
   return new Map(Array.from(groups, ([key, group]) => [key, toSetting(group)]));
 }
 
-function toSetting(group: readonly [FieldEntry, ...FieldEntry[]]): Field {
-  const [{ key, value }] = group;
+function toSetting(group: readonly FieldEntry[]): Field {
+  const { key, value } = group[0] as FieldEntry;
   const { path, range } = value;
 
   const items = readIndexedItems(group);
@@ -96,14 +85,14 @@ function toSetting(group: readonly [FieldEntry, ...FieldEntry[]]): Field {
 
 /** Returns null unless the keys have all indexes from 0 up to the highest. */
 function readIndexedItems(group: readonly FieldEntry[]): Field[] | null {
-  const byIndex = groupBy(group, ({ key }) => INDEXED_KEY.exec(key)?.[2] ?? '');
+  const byIndex = Map.groupBy(group, ({ key }) => INDEXED_KEY.exec(key)?.[2] ?? '');
   const items: Field[] = [];
 
   while (items.length < byIndex.size) {
     const members = byIndex.get(String(items.length));
     if (members === undefined) return null;
 
-    const [{ value }] = members;
+    const { value } = members[0] as FieldEntry;
     const entries = members.map((entry) => ({ ...entry, key: entry.key.replace(INDEXED_KEY, '$3') }));
     const isWholeItem = entries.length === 1 && entries[0]?.key === '';
     items.push(isWholeItem ? value : { kind: 'map', path: value.path, range: value.range, entries });

@@ -1,6 +1,5 @@
 /** Defines the interface for decoders of binary formats, and a function that formats a decoded value as JSON. */
 
-import { toHex } from '../../base/bytes.ts';
 import { ValueError } from '../value-error.ts';
 
 /** A JSON value, extended with 64-bit integers, byte arrays and ordered maps. */
@@ -37,7 +36,7 @@ export const toShortestFloat32 = (value: number): number =>
 function formatScalar(
   datum: Exclude<DecodedBinaryValue, DecodedBinaryValue[] | Map<string, DecodedBinaryValue>>,
 ): string {
-  if (datum instanceof Uint8Array) return `"0x${toHex(datum)}"`;
+  if (datum instanceof Uint8Array) return `"0x${datum.toHex()}"`;
   if (typeof datum === 'number' && !Number.isFinite(datum)) return `"${datum}"`;
   return typeof datum === 'string' ? JSON.stringify(datum) : String(datum);
 }

@@ -1,6 +1,6 @@
 /** The hash computations of SASL DIGEST-MD5 (RFC 2831 section 2.1.2.1), which the client and the server share. */
 
-import { concatBytes, toHex } from '../../base/bytes.ts';
+import { concatBytes } from '../../base/bytes.ts';
 import { InvariantError } from '../../base/invariant.ts';
 import type { Random } from '../../base/random.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
@@ -62,7 +62,7 @@ export function computeDigestMd5Secret(
 ): string {
   const first = md5(digests, encodeLatin1OrUtf8(`${user}:${realm}:${password}`));
   const rest = `:${nonce}:${cnonce}${authzid === null ? '' : `:${authzid}`}`;
-  return toHex(md5(digests, concatBytes([first, encodeUtf8(rest)])));
+  return md5(digests, concatBytes([first, encodeUtf8(rest)])).toHex();
 }
 
 /**
@@ -74,8 +74,8 @@ export function computeDigestMd5Proof(
   { secret, nonce, cnonce, uri }: DigestMd5ProofInput,
   method: 'AUTHENTICATE' | '',
 ): string {
-  const a2Hash = toHex(md5(digests, encodeUtf8(`${method}:${uri}`)));
-  return toHex(md5(digests, encodeUtf8(`${secret}:${nonce}:${DIGEST_NONCE_COUNT}:${cnonce}:auth:${a2Hash}`)));
+  const a2Hash = md5(digests, encodeUtf8(`${method}:${uri}`)).toHex();
+  return md5(digests, encodeUtf8(`${secret}:${nonce}:${DIGEST_NONCE_COUNT}:${cnonce}:auth:${a2Hash}`)).toHex();
 }
 
 /** Returns an unpredictable nonce. */

@@ -101,13 +101,8 @@ async function* sliceChunks(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Ar
 /** Keeps decrypted files in memory, and evicts the oldest entries. */
 function createContentCache(decrypt: (file: StoredFile) => AsyncIterable<Uint8Array>) {
   const entries = new Map<StoredFile, Promise<Uint8Array[]>>();
-  const collect = async (file: StoredFile): Promise<Uint8Array[]> => {
-    const chunks: Uint8Array[] = [];
-    for await (const chunk of decrypt(file)) chunks.push(chunk);
-    return chunks;
-  };
   return (file: StoredFile): Promise<Uint8Array[]> => {
-    const content = entries.get(file) ?? collect(file);
+    const content = entries.get(file) ?? Array.fromAsync(decrypt(file));
     entries.delete(file);
     entries.set(file, content);
     let bytes = [...entries.keys()].reduce((sum, each) => sum + each.bytes, 0);

@@ -194,8 +194,7 @@ export class DiskArchiveStore implements ArchiveStore {
     this.#options.onCommit(before, after);
 
     if (wasInDoubt) return this.#removeUnlistedFolders();
-    const kept = listFolders(after);
-    await this.#removeFolders([...listFolders(before)].filter((folder) => !kept.has(folder)));
+    await this.#removeFolders([...listFolders(before).difference(listFolders(after))]);
   }
 
   /** Writes the manifest and its copy again if they are damaged, missing or outdated. */

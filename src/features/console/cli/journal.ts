@@ -76,7 +76,6 @@ export function openCommandLineJournal(
     openArchives: async () =>
       (await import('#app/history/node/archived-changes.ts')).createArchivedChanges(dataDirectory),
     ...(store !== COMMAND_HISTORY_FOLDER && JOB_UNDO_LIMITS),
-    base64: tools.base64,
     hashData: (data) => hashNodeData(tools, data),
     clock: nodeJsClock,
     random: cryptoRandomGenerator,

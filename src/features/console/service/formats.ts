@@ -1,7 +1,5 @@
 /** Formats command results as zkCli prints them, and as JSON. */
 
-import { toBase64 } from '#core/base/base64.ts';
-import { toHex } from '#core/base/bytes.ts';
 import { decodeUtf8Strict } from '#core/base/utf8.ts';
 import type { ConsoleLineSegment } from '../contract.ts';
 import type { Stat } from '#core/model/stat.ts';
@@ -51,12 +49,12 @@ export function formatHexDump(data: Uint8Array): string {
   return Array.from({ length: Math.ceil(data.length / 16) }, (_, line) => {
     const bytes = data.subarray(line * 16, line * 16 + 16);
     const printable = String.fromCharCode(...bytes).replace(/[^ -~]/g, '.');
-    return `${(line * 16).toString(16).padStart(8, '0')}  ${toHex(bytes).replace(/../g, '$& ').padEnd(48)} ${printable}`;
+    return `${(line * 16).toString(16).padStart(8, '0')}  ${bytes.toHex().replace(/../g, '$& ').padEnd(48)} ${printable}`;
   }).join('\n');
 }
 
 /** Returns `{ data }` for a null or UTF-8 value, and `{ base64 }` for any other value. */
 export function znodeDataToJsonFields(data: Uint8Array | null): JsonResultFields {
   const text = data && decodeUtf8Strict(data);
-  return data === null || text !== null ? { data: text } : { base64: toBase64(data) };
+  return data === null || text !== null ? { data: text } : { base64: data.toBase64() };
 }

@@ -182,10 +182,8 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
     );
   }
 
-  async #readRuleLines(): Promise<string[]> {
-    const lines: string[] = [];
-    for await (const line of this.#deps.folder.log(`${this.#deps.key}.rules`).read()) lines.push(line);
-    return lines;
+  #readRuleLines(): Promise<string[]> {
+    return Array.fromAsync(this.#deps.folder.log(`${this.#deps.key}.rules`).read());
   }
 
   async #loadRules(): Promise<void> {

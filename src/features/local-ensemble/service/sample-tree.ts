@@ -1,7 +1,6 @@
 /** Parses the bundled sample-tree.json and writes its znodes to a new local server, parents before children. */
 
 import * as v from 'valibot';
-import { fromHex } from '#core/base/bytes.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { getErrorMessage } from '#core/base/error-info.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
@@ -137,7 +136,7 @@ function parseJson(text: string): unknown {
 }
 
 function buildData(node: NodeSpec, copy: number): Uint8Array | null {
-  if (node.hex !== undefined) return fromHex(node.hex);
+  if (node.hex !== undefined) return Uint8Array.fromHex(node.hex);
   if (node.json !== undefined) return encodeUtf8(`${JSON.stringify(node.json, null, 2)}\n`);
   if (node.lines !== undefined) return encodeUtf8(`${node.lines.join('\n')}\n`);
   return node.text === undefined ? null : encodeUtf8(insertCopyNumber(node, node.text, copy));

@@ -1,6 +1,5 @@
 /** The digest scheme (DigestAuthenticationProvider). An id has the form `user:base64(hash("user:password"))`. */
 
-import { toBase64 } from '#core/base/base64.ts';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
 import { InvariantError } from '#core/base/invariant.ts';
 import type { Id } from '#core/model/acl.ts';
@@ -22,7 +21,7 @@ export function computeDigestAclId(userAndPassword: string, algorithm: string, d
   const user = colon < 0 ? userAndPassword : userAndPassword.slice(0, colon);
   const hash = digests.digest(algorithm, encodeUtf8(userAndPassword));
   if (hash === null) throw new InvariantError(`the digest algorithm ${algorithm} was not validated at startup`);
-  return `${user}:${toBase64(hash)}`;
+  return `${user}:${hash.toBase64()}`;
 }
 
 export function createDigestAuthProvider(options: DigestProviderOptions, digests: HashFunctionProvider): AuthProvider {

@@ -284,7 +284,7 @@ export class FastLeaderElection {
     looking.agreed = tracker.agreed;
     // After a unanimous vote, no better vote can arrive, so the wait is cut short. Apache always waits, but safety does
     // not depend on that: a leader still needs a quorum of followers.
-    const isUnanimous = [...getCurrentAndNextVoters(this.#memberships)].every((voter) => tracker.agreed.has(voter));
+    const isUnanimous = getCurrentAndNextVoters(this.#memberships).isSubsetOf(tracker.agreed);
     looking.deadlineMs = nowMs + (isUnanimous ? UNANIMOUS_WAIT_MS : this.#options.finalizeWaitMs);
     if (isUnanimous && mine.leader === this.#options.sid) this.#decide(mine, tracker.agreed);
   }

@@ -11,7 +11,7 @@ export interface ActiveAndPendingConfigs {
 
 /** Returns the voters of the active and the pending configuration (getCurrentAndNextConfigVoters). */
 export function getCurrentAndNextVoters({ current, lastSeen }: ActiveAndPendingConfigs): ReadonlySet<bigint> {
-  return new Set([...current.verifier.voters, ...lastSeen.verifier.voters]);
+  return current.verifier.voters.union(lastSeen.verifier.voters);
 }
 
 /** Returns whether the server is a voter in the active or the pending configuration. */

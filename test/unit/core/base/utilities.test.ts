@@ -1,16 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { concatBytes, areBytesEqual, fromHex, toHex } from '#core/base/bytes.ts';
+import { parseCanonicalBase64 } from '#core/base/base64.ts';
+import { concatBytes, areBytesEqual } from '#core/base/bytes.ts';
 import { Emitter } from '#core/base/emitter.ts';
 import { invariant, InvariantError, unreachable } from '#core/base/invariant.ts';
 import { randomIntBelow, createSeededRandom, createShuffledCopy } from '#core/base/random.ts';
 import { onCancel } from '#core/base/signal.ts';
 
 describe('byte utilities', () => {
-  test('hex encoding round-trips, and invalid hex throws RangeError', () => {
-    const bytes = Uint8Array.from({ length: 256 }, (_, i) => i);
-    expect(fromHex(toHex(bytes))).toEqual(bytes);
-    expect(toHex(new Uint8Array([0, 10, 255]))).toBe('000aff');
-    for (const invalid of ['0', 'xy', '0x00', '00 00']) expect(() => fromHex(invalid)).toThrow(RangeError);
+  test('parseCanonicalBase64 accepts only the canonical encoding', () => {
+    expect(parseCanonicalBase64('AQL/')).toStrictEqual(Uint8Array.of(1, 2, 255));
+    expect(parseCanonicalBase64('AQ==')).toStrictEqual(Uint8Array.of(1));
+    expect(parseCanonicalBase64('')).toStrictEqual(new Uint8Array(0));
+    for (const bad of ['A', 'AA', 'AA=', 'AAE', 'AA==\n', 'AA    AA', 'A-_=', 'AB==', '====', 'AAEC='])
+      expect(parseCanonicalBase64(bad), bad).toBeNull();
   });
 
   test('concatBytes joins arrays, and equalBytes compares content and length', () => {

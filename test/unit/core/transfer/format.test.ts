@@ -45,7 +45,7 @@ describe('the export format', () => {
 
   test('writes each znode as exactly one line of JSON', () => {
     for (const node of generateRandomNodeRecords(createSeededRandom(99), 300)) {
-      const line = formatExportNodeLine(node, tools.base64);
+      const line = formatExportNodeLine(node);
       expect(line.indexOf('\n')).toBe(line.length - 1);
       expect(() => JSON.parse(line) as unknown).not.toThrow();
     }
@@ -58,8 +58,7 @@ describe('the export format', () => {
   });
 
   test('keeps text readable, and never inflates a value by much', () => {
-    const lineOf = (data: Uint8Array): string =>
-      formatExportNodeLine(createNodeRecord('a', { data, acl: OPEN_ACL }), tools.base64);
+    const lineOf = (data: Uint8Array): string => formatExportNodeLine(createNodeRecord('a', { data, acl: OPEN_ACL }));
     expect(lineOf(encodeUtf8('café "x"'))).toBe('{"path":"a","text":"café \\"x\\""}\n');
     expect(lineOf(Uint8Array.of(0, 1))).toBe('{"path":"a","base64":"AAE="}\n');
     const controls = Uint8Array.from({ length: 100_000 }, (_, i) => (i === 0 ? 0x20 : 1));
@@ -68,12 +67,10 @@ describe('the export format', () => {
 
   test('allows an unfinished export to resume after its last complete line', () => {
     const [first, second] = generateRandomNodeRecords(createSeededRandom(5), 2) as [NodeRecord, NodeRecord];
-    const completeLines = encodeUtf8(
-      formatExportHeaderLine(SAMPLE_EXPORT_HEADER) + formatExportNodeLine(first, tools.base64),
-    );
+    const completeLines = encodeUtf8(formatExportHeaderLine(SAMPLE_EXPORT_HEADER) + formatExportNodeLine(first));
     const reader = new ExportReader(tools);
     reader.push(completeLines);
-    reader.push(encodeUtf8(formatExportNodeLine(second, tools.base64).slice(0, -3)));
+    reader.push(encodeUtf8(formatExportNodeLine(second).slice(0, -3)));
     expect([reader.takenBytes, reader.last, reader.nodes, reader.isComplete]).toStrictEqual([
       completeLines.length,
       '',

@@ -48,10 +48,7 @@ export function buildExportText(
   header = SAMPLE_EXPORT_HEADER,
 ): { readonly text: string; readonly trailer: ExportTrailer } {
   const hash = tools.sha256();
-  const lines = [
-    formatExportHeaderLine(header),
-    ...records.map((record) => formatExportNodeLine(record, tools.base64)),
-  ];
+  const lines = [formatExportHeaderLine(header), ...records.map((record) => formatExportNodeLine(record))];
   for (const line of lines) hash.update(encodeUtf8(line));
   const trailer: ExportTrailer = {
     nodes: records.length,

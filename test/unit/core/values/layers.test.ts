@@ -1,6 +1,6 @@
 import { deflateRawSync, deflateSync, gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { concatBytes, areBytesEqual, fromHex, toHex } from '#core/base/bytes.ts';
+import { concatBytes, areBytesEqual } from '#core/base/bytes.ts';
 import { randomIntBelow, createSeededRandom } from '#core/base/random.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import {
@@ -81,9 +81,9 @@ test('truncated data, too many layers and a missing dictionary are reported', ()
 
 test('an edit keeps the gzip header and trailing bytes, and merging two members is reported as inexact', () => {
   const header = '1f8b0808112233440003612e6a736f6e00';
-  const named = concatBytes([fromHex(header), gzipSync(JSON_TEXT).subarray(10), fromHex('0000')]);
+  const named = concatBytes([Uint8Array.fromHex(header), gzipSync(JSON_TEXT).subarray(10), Uint8Array.fromHex('0000')]);
   const changed = reencodeValueLayers(decodeValueLayers(named), 'other');
-  expect(toHex(changed)).toMatch(new RegExp(`^${header}.*050000000000$`));
+  expect(changed.toHex()).toMatch(new RegExp(`^${header}.*050000000000$`));
   expect(gunzipSync(changed).toString()).toBe('other');
   const twoMembers = decodeValueAsText(concatBytes([gzipSync('one '), gzipSync('two')]));
   expect([twoMembers.text, findNonReproducibleLayers(twoMembers.opened)]).toEqual(['one two', ['gzip']]);
@@ -149,10 +149,12 @@ test('a character that an encoding lacks is named in the error, and a character 
       `${VALUE_LAYER_CODECS[name].label} cannot encode the character "😀"`,
     );
   for (const code of ['81e0', '8790'])
-    expect(toHex(reencodeValueLayers(decodeValueLayers(fromHex(code), { layers: ['shift-jis'] }), '≒1'))).toBe(
-      `${code}31`,
-    );
-  expect(findNonReproducibleLayers(decodeValueLayers(fromHex('81e08790'), { layers: ['shift-jis'] }))).toEqual([]);
+    expect(
+      reencodeValueLayers(decodeValueLayers(Uint8Array.fromHex(code), { layers: ['shift-jis'] }), '≒1').toHex(),
+    ).toBe(`${code}31`);
+  expect(
+    findNonReproducibleLayers(decodeValueLayers(Uint8Array.fromHex('81e08790'), { layers: ['shift-jis'] })),
+  ).toEqual([]);
 });
 
 test('layer names are parsed in any case and by their common aliases', () => {

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
-import { fromHex } from '#core/base/bytes.ts';
 import { minifyJson } from '#core/values/json-text.ts';
 import { decodeBinaryValueAsJson, type BinaryFormatName } from '#core/values/readers.ts';
 import { decodeValueAsText } from '#core/values/value-text.ts';
 
 const read = (hex: string, readerName?: BinaryFormatName): string | null =>
-  minifyJson(decodeBinaryValueAsJson(fromHex(hex), readerName)?.text ?? '');
+  minifyJson(decodeBinaryValueAsJson(Uint8Array.fromHex(hex), readerName)?.text ?? '');
 
 test("protobuf is detected after HBase's header, and a fixed32 field is shown as both integer and float", () => {
   expect(read('ff000000026d31504255460a060a026831100515cdcccc3d')).toBe(
@@ -28,7 +27,7 @@ test('ledger metadata that BookKeeper 4.16.6 wrote is shown with its field names
       '"password":"testpass","ackQuorumSize":1,"ctime":1700000000000,' +
       '"customMetadata":[{"key":"application","value":"pulsar"}],"cToken":9223372036854775807}',
   );
-  expect(decodeValueAsText(fromHex(ledger)).labels).toEqual(['BookKeeper ledger']);
+  expect(decodeValueAsText(Uint8Array.fromHex(ledger)).labels).toEqual(['BookKeeper ledger']);
   expect([read(ledger.slice(0, -2), 'bookkeeper'), read(`${ledger}00`, 'bookkeeper')]).toEqual([null, null]);
 });
 

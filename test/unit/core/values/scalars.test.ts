@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { fromHex, toHex } from '#core/base/bytes.ts';
 import { extractFilterTexts } from '#core/filter/candidate.ts';
 import { decodeValueLayers, encodeValueLayers } from '#core/values/decode-value.ts';
 import { decodeValueForTextEditing } from '#core/values/editable-text.ts';
 import type { ValueLayerName } from '#core/values/layers.ts';
 import { decodeValueAsText } from '#core/values/value-text.ts';
 
-const edit = (hex: string, text: string): string => toHex(decodeValueForTextEditing(fromHex(hex))!.encode(text));
+const edit = (hex: string, text: string): string =>
+  decodeValueForTextEditing(Uint8Array.fromHex(hex))!.encode(text).toHex();
 
 test.each([
   ['aced0005740009e8aea2eda0bdedb880', 'Java String', '订😀', 'é', 'aced0005740002c3a9'],
@@ -15,7 +15,7 @@ test.each([
   ['00000007', 'int', '7', '-2147483648\r\n', '80000000'],
   ['fffffffffffffffe', 'long', '-2', '9223372036854775807', '7fffffffffffffff'],
 ])('%s is detected as %s, and an edit keeps that format', (hex, layers, text, edited, expected) => {
-  expect(decodeValueForTextEditing(fromHex(hex))).toMatchObject({ layers, text });
+  expect(decodeValueForTextEditing(Uint8Array.fromHex(hex))).toMatchObject({ layers, text });
   expect(edit(hex, edited)).toBe(expected);
 });
 
@@ -45,8 +45,8 @@ test.each([
   ['two writeUTF strings', '000161000162'],
   ['either an int or a string of two characters', '00026f6e'],
 ])('%s can be read but not edited', (_name, hex) => {
-  expect(decodeValueAsText(fromHex(hex)).reader).not.toBeNull();
-  expect(decodeValueForTextEditing(fromHex(hex))).toBeNull();
+  expect(decodeValueAsText(Uint8Array.fromHex(hex)).reader).not.toBeNull();
+  expect(decodeValueForTextEditing(Uint8Array.fromHex(hex))).toBeNull();
 });
 
 test('a length prefix that looks like text is told apart from text that starts with its own length', () => {
@@ -56,8 +56,9 @@ test('a length prefix that looks like text is told apart from text that starts w
 });
 
 test('a little-endian integer is read only on request', () => {
-  const read = (hex: string, ...layers: ValueLayerName[]) => decodeValueAsText(fromHex(hex), { layers }).text;
-  expect(decodeValueLayers(fromHex('07000000')).layers).toEqual([]);
+  const read = (hex: string, ...layers: ValueLayerName[]) =>
+    decodeValueAsText(Uint8Array.fromHex(hex), { layers }).text;
+  expect(decodeValueLayers(Uint8Array.fromHex('07000000')).layers).toEqual([]);
   expect([read('07000000', 'int-le'), read('0700000000000000', 'long-le')]).toEqual(['7', '7']);
 });
 

@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { fromHex } from '#core/base/bytes.ts';
 
 export interface CapturedPeerConnection {
   readonly port: 'election' | 'quorum';
@@ -25,8 +24,8 @@ export function loadCapturedPeerConnections(): CapturedPeerConnection[] {
   const { connections } = JSON.parse(readFileSync(file, 'utf8')) as { connections: Entry[] };
   return connections.map((connection) => ({
     ...connection,
-    toListener: fromHex(connection.toListener),
-    toCaller: fromHex(connection.toCaller),
+    toListener: Uint8Array.fromHex(connection.toListener),
+    toCaller: Uint8Array.fromHex(connection.toCaller),
   }));
 }
 

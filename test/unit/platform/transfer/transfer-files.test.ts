@@ -359,14 +359,6 @@ test('a log is rewritten from its own lines, and is deleted together with the fi
   expect(readdirSync(folder)).toEqual([]);
 });
 
-test('base64 decoding accepts only the canonical encoding', () => {
-  const { base64 } = tools;
-  expect(base64.decode(base64.encode(Uint8Array.of(1, 2, 255)))).toStrictEqual(Uint8Array.of(1, 2, 255));
-  expect(base64.decode('')).toStrictEqual(new Uint8Array(0));
-  for (const bad of ['A', 'AA', 'AA=', 'AAE', 'AA==\n', 'A-_=', 'AB==', '====', 'AAEC='])
-    expect(base64.decode(bad), bad).toBeNull();
-});
-
 test('sha256 hashes the input of all update calls', () => {
   const hash = tools.sha256();
   hash.update(Buffer.from('a'));

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { fromHex, toHex } from '#core/base/bytes.ts';
 import { buildConnectResponse, decideConnectReply } from '#server/processors/connect-decision.ts';
 import { isValidSessionPassword, generateSessionPassword } from '#server/processors/session-password.ts';
 import { SessionTracker, computeFirstSessionId } from '#server/processors/session-tracker.ts';
@@ -11,9 +10,9 @@ describe('session passwords', () => {
     [0x1000abcdef12345n, 'e7702c0c2452d662998db73ba0a4f013'],
     [0x10000113c830000n, 'dfee754a8040fc0c55425b47c9e471d1'],
   ])('match java.util.Random for the session id %s', (id, hex) => {
-    expect(toHex(generateSessionPassword(id))).toBe(hex);
-    expect(isValidSessionPassword(id, fromHex(hex))).toBe(true);
-    expect(isValidSessionPassword(id + 1n, fromHex(hex))).toBe(false);
+    expect(generateSessionPassword(id).toHex()).toBe(hex);
+    expect(isValidSessionPassword(id, Uint8Array.fromHex(hex))).toBe(true);
+    expect(isValidSessionPassword(id + 1n, Uint8Array.fromHex(hex))).toBe(false);
   });
 
   test('are invalid for session 0, and when missing or empty', () => {

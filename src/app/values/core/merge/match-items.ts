@@ -4,7 +4,7 @@
  */
 
 import { isDocumentNameKey, ITEM_NAME_FIELDS } from '#core/values/fields/item-names.ts';
-import { getFingerprint, groupBy } from '#core/values/fields/meaning.ts';
+import { getFingerprint } from '#core/values/fields/meaning.ts';
 import { listPathSteps, XML_CONTENT_KEY, type Field } from '#core/values/fields/model.ts';
 import { mapSides, type Sides } from './conflict.ts';
 import { findDoubledUnit } from './edits.ts';
@@ -110,12 +110,12 @@ export function identifyItems(base: readonly Field[], side: readonly Field[]): s
   const originals = new Map<Field, Field>();
 
   for (const toKey of [describeScalars, ...listNamings(base)]) {
-    const baseItems = groupBy(base, toKey);
+    const baseItems = Map.groupBy(base, toKey);
 
-    for (const [key, [item, ...otherItems]] of groupBy(side, toKey)) {
+    for (const [key, [item, ...otherItems]] of Map.groupBy(side, toKey)) {
       const [original, ...otherOriginals] = baseItems.get(key) ?? [];
       const isUnique = key !== '' && otherItems.length === 0 && otherOriginals.length === 0;
-      if (original === undefined || !isUnique) continue;
+      if (item === undefined || original === undefined || !isUnique) continue;
 
       const isEdited = !inBase.has(getFingerprint(item)) && !inSide.has(getFingerprint(original));
       if (isEdited) originals.set(item, original);

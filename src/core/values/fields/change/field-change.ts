@@ -111,11 +111,5 @@ function addChild(added: Map<Field, NewMap>, { parent, keys, after: wanted, valu
 
 /** Returns the new children of a field by the child that they follow, which is null for those that come first. */
 export function groupNewChildren({ added }: ChangePlan, parent: Field): Map<Field | null, NewChild[]> {
-  const groups = new Map<Field | null, NewChild[]>();
-  for (const child of added.get(parent)?.children.values() ?? []) {
-    const group = groups.get(child.after) ?? [];
-    groups.set(child.after, group);
-    group.push(child);
-  }
-  return groups;
+  return Map.groupBy(added.get(parent)?.children.values() ?? [], ({ after }) => after);
 }

@@ -1,6 +1,5 @@
 /** Joins YAML keys such as `hosts[0]` and `hosts[1]`, because Spring cannot bind a list in which an index is missing. */
 
-import { groupBy } from '../meaning.ts';
 import type { MapField } from '../model.ts';
 import { flattenMap } from './flat-map.ts';
 import type { SettingPair } from './setting-pair.ts';
@@ -15,9 +14,9 @@ export function joinIndexedKeys(pairs: SettingPair[], source: MapField, target: 
   unevenLists.delete('');
   if (unevenLists.size === 0) return pairs;
 
-  const pairsByList = groupBy(pairs, toListKey);
+  const pairsByList = Map.groupBy(pairs, toListKey);
   const [inSource, inTarget] = [source, target].map((root) =>
-    groupBy([...flattenMap(root, { id: '', key: '' }, true).settings.values()], toListKey),
+    Map.groupBy([...flattenMap(root, { id: '', key: '' }, true).settings.values()], toListKey),
   );
 
   return pairs.flatMap((pair): SettingPair[] => {

@@ -1,7 +1,6 @@
 /** Pairs the documents of two texts. Their order decides which one overrides another, so it must be the same. */
 
 import { isDocumentNameKey } from '../item-names.ts';
-import { groupBy } from '../meaning.ts';
 import { isEmptyDocument, listChildFields, type Field } from '../model.ts';
 import { flattenMap } from './flat-map.ts';
 
@@ -42,12 +41,12 @@ export function pairDocuments(sourceRoots: readonly Field[], targetRoots: readon
   if (sources.length === 1) return [{ label: null, source: sources[0] as Field, target: targets[0] as Field }];
 
   const described = sources.map(describeDocument);
-  const namesakes = groupBy(described, ({ name }) => name);
+  const namesakes = Map.groupBy(described, ({ name }) => name);
   const pairs: DocumentPair[] = [];
 
   for (const [at, { root, name, keys }] of described.entries()) {
     const target = describeDocument(targets[at] as Field);
-    const isRecognised = namesakes.get(name)?.length === 1 || [...keys].some((key) => target.keys.has(key));
+    const isRecognised = namesakes.get(name)?.length === 1 || !keys.isDisjointFrom(target.keys);
     if (name !== target.name || !isRecognised) return null;
     pairs.push({ label: { number: at + 1, name }, source: root, target: target.root });
   }

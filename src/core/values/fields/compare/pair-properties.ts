@@ -1,7 +1,6 @@
 /** Pairs the keys of two documents of properties. */
 
 import type { FieldChange } from '../change/field-change.ts';
-import { groupBy } from '../meaning.ts';
 import type { FieldEntry, MapField, ScalarField } from '../model.ts';
 import type { Settings } from '../read-settings.ts';
 import {
@@ -19,8 +18,8 @@ const toValuesByKey = (entries: readonly FieldEntry[]) => new Map(entries.map(({
 
 export function pairProperties(settings: Settings, source: MapField, target: MapField): SettingPair[] {
   const toSettingKey = createKeyGrouping(source, target);
-  const sourceGroups = groupBy(source.entries, toSettingKey);
-  const targetGroups = groupBy(target.entries, toSettingKey);
+  const sourceGroups = Map.groupBy(source.entries, toSettingKey);
+  const targetGroups = Map.groupBy(target.entries, toSettingKey);
   const targetValues = toValuesByKey(target.entries);
   const predecessors = findPredecessors(toValuesByKey(source.entries).keys(), targetValues);
 

@@ -1,6 +1,5 @@
 /** The console commands that change the current directory or read a single znode. */
 
-import { toBase64 } from '#core/base/base64.ts';
 import { EMPTY_BYTES } from '#core/base/bytes.ts';
 import { znodeExists } from '#core/client/znode-existence.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
@@ -61,7 +60,7 @@ async function get(call: CommandInvocation): Promise<void> {
   else if (call.scope.flags.json)
     call.printResult(null, {
       path,
-      ...(data !== null && args.isEnabled('-b') ? { base64: toBase64(data) } : znodeDataToJsonFields(data)),
+      ...(data !== null && args.isEnabled('-b') ? { base64: data.toBase64() } : znodeDataToJsonFields(data)),
       stat: toStatJson(stat),
     });
   else printValue(call, data);
@@ -76,7 +75,7 @@ async function selectData(call: CommandInvocation, path: string, data: Uint8Arra
 
 function printValue(call: CommandInvocation, data: Uint8Array | null): void {
   if (data !== null && call.args.isEnabled('-b', '-x'))
-    return call.print('data', call.args.isEnabled('-b') ? toBase64(data) : formatHexDump(data));
+    return call.print('data', call.args.isEnabled('-b') ? data.toBase64() : formatHexDump(data));
   if (call.output.piped) return call.output.bytes(data ?? EMPTY_BYTES);
   if (data === null) return call.print('data', 'null');
   const { text, layers } = formatValueForDisplay(data);

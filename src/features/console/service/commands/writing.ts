@@ -1,5 +1,6 @@
 /** The console commands that create, change or delete a single znode. */
 
+import { parseCanonicalBase64 } from '#core/base/base64.ts';
 import { EMPTY_BYTES } from '#core/base/bytes.ts';
 import { prefixMessage } from '#core/base/keyed-message.ts';
 import { decodeUtf8Strict, encodeUtf8 } from '#core/base/utf8.ts';
@@ -74,7 +75,7 @@ export async function readValueArgument(call: CommandInvocation): Promise<Uint8A
 
   if (!call.args.isEnabled('-b')) return data;
   const base64 = isFile ? decodeTextFile(data, call.fileName('data')) : word.text;
-  const decoded = call.host.tools.base64.decode(base64.replace(/\s+/g, ''));
+  const decoded = parseCanonicalBase64(base64.replace(/\s+/g, ''));
   if (decoded === null) throw createUsageError('notBase64');
   return decoded;
 }

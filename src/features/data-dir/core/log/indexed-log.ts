@@ -30,9 +30,7 @@ import { TxnOutline } from './txn-outline.ts';
  * @throws UsageError FileFailed if the file cannot be read.
  */
 export async function readDataFileRange(file: DataDirFile, from: number, to: number): Promise<Uint8Array> {
-  const chunks: Uint8Array[] = [];
-  for await (const chunk of file.chunks(from, to)) chunks.push(chunk);
-  return concatBytes(chunks);
+  return concatBytes(await Array.fromAsync(file.chunks(from, to)));
 }
 
 export class IndexedTxnLog {

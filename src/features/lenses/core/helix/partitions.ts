@@ -84,7 +84,7 @@ export function compareHelixPartitions(
   if (view === undefined || model === undefined || liveNames === undefined || isHelixResourceDisabled(resource))
     return undefined;
   const disabled = new Set(instances.filter(({ isDisabled }) => isDisabled).map(({ name }) => name));
-  const usable = new Set([...liveNames].filter((name) => !disabled.has(name)));
+  const usable = liveNames.difference(disabled);
   const isManaged = cluster.leader !== null && cluster.pause == null;
   const quietMs = Math.min(ideal.unchangedMs ?? 0, view === null ? Infinity : (view.unchangedMs ?? 0));
   return listTargets(resource, model).map(([name, { topState, replicas, candidates }]) => {

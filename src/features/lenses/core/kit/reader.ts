@@ -191,7 +191,7 @@ export class LensReader {
   /** Records that a limit has kept `count` znodes from being read. */
   recordUnread(count: number, unit: LimitUnit, max: number, path?: string): void {
     this.unread += count;
-    getOrCreate(this.#limits, unit, () => reportLimit(true, unit, max, path));
+    this.#limits.getOrInsertComputed(unit, () => reportLimit(true, unit, max, path));
   }
 
   get isSample(): boolean {
@@ -212,7 +212,7 @@ export class LensReader {
 
   recordDecisive(path: string, stat: ZnodeLookupResult<Stat>): void {
     if (stat === undefined || this.decisive.size >= MAX_DECISIVE_ZNODES || findPathViolation(path) !== null) return;
-    getOrCreate(this.decisive, path, () => toRevision(stat));
+    this.decisive.getOrInsertComputed(path, () => toRevision(stat));
   }
 
   /**
@@ -228,12 +228,12 @@ export class LensReader {
   }
 
   stat(path: string): Promise<ZnodeLookupResult<Stat>> {
-    return getOrCreate(this.#stats, path, () => this.#readStat(path));
+    return this.#stats.getOrInsertComputed(path, () => this.#readStat(path));
   }
 
   /** Returns a znode's child names in natural order. */
   listChildren(path: string): Promise<ZnodeLookupResult<readonly string[]>> {
-    return getOrCreate(this.#lists, path, async () => {
+    return this.#lists.getOrInsertComputed(path, async () => {
       const stat = await this.stat(path);
       if (stat == null) return stat;
       if (stat.numChildren === 0) {
@@ -281,7 +281,7 @@ export class LensReader {
    * calls for the same path do not wait again.
    */
   waitForHandover(path: string): Promise<void> {
-    return getOrCreate(this.#handovers, path, async () => {
+    return this.#handovers.getOrInsertComputed(path, async () => {
       const { sleep } = this.source;
       for (let poll = 0; sleep !== undefined && poll < HANDOVER_POLLS; poll++) {
         if ((await this.#readStat(path)) !== null) return;
@@ -355,12 +355,8 @@ export class LensReader {
     this.unread++;
     this.refusal ??= error;
     this.price.isExceeded = true;
-    getOrCreate(this.#limits, 'withheld', () => [{ kind: 'withheld', cause: getErrorText(error), path } as const]);
+    this.#limits.getOrInsertComputed('withheld', () => [
+      { kind: 'withheld', cause: getErrorText(error), path } as const,
+    ]);
   }
-}
-
-function getOrCreate<K, T>(cache: Map<K, T>, key: K, create: () => T): T {
-  const value = cache.get(key) ?? create();
-  cache.set(key, value);
-  return value;
 }

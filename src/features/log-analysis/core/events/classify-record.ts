@@ -10,10 +10,7 @@ export interface RecordMatch extends EventFields {
   readonly side: LogSide;
 }
 
-const ANY_PHRASE = new RegExp(
-  [...PHRASE_ENTRIES.keys()].map((phrase) => phrase.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|'),
-  'g',
-);
+const ANY_PHRASE = new RegExp(Array.from(PHRASE_ENTRIES.keys(), (phrase) => RegExp.escape(phrase)).join('|'), 'g');
 const MAX_MESSAGE_LENGTH = 400;
 /** A larger duration or length comes from a damaged line, and could put an event outside the range of dates. */
 const MAX_VALUE = 1e13;

@@ -1,6 +1,5 @@
 /** Explains why some input is not a capture. No message quotes the input, because it may hold secrets. */
 
-import { toHex } from '#core/base/bytes.ts';
 import { prefixMessage, type KeyedMessage } from '#core/base/keyed-message.ts';
 import { fileMessages } from '#core/messages/files.ts';
 import { captureMessages } from '../../contract/capture-messages.ts';
@@ -22,7 +21,7 @@ const BASE64_MAGIC_PATTERN = /^(?:1MOyo|obLD1|TTyyo|obI8T|Cg0NC|H4sI)/;
 
 /** @param head The first bytes of the input. */
 export function explainForeignFormat(name: string, head: Uint8Array): KeyedMessage {
-  const hex = toHex(head);
+  const hex = head.toHex();
   const format = Object.entries(COMPRESSION_BY_MAGIC).find(([magic]) => hex.startsWith(magic))?.[1];
   if (format !== undefined) return captureMessages.compressed({ name, format });
 

@@ -5,7 +5,6 @@
  */
 
 import { readDerElement } from '#core/base/der.ts';
-import { fromHex } from '#core/base/bytes.ts';
 
 const KEYWORDS: ReadonlySet<string> = new Set([
   'CN',
@@ -115,7 +114,7 @@ function isHexValue(text: string): boolean {
   const [, digits = '', rest = ''] = /^([0-9a-fA-F]*)([ \n]*)/.exec(text) ?? [];
   const next = text.charAt(digits.length + rest.length);
   if (digits === '' || digits.length % 2 === 1 || (next !== '' && !VALUE_TERMINATORS.includes(next))) return false;
-  const bytes = fromHex(digits.toLowerCase());
+  const bytes = Uint8Array.fromHex(digits);
   return readDerElement(bytes)?.bytes.length === bytes.length;
 }
 

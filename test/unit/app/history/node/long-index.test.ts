@@ -11,7 +11,6 @@ import { createPlaceholderBeforeImage, UNKNOWN_STAT } from '#app/history/service
 import { MAX_HISTORY_OPERATIONS } from '#app/history/service/retention.ts';
 import { silentLogger } from '#core/base/logger.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
-import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../../../../support/process-guard.ts';
 import { createFakeClock } from '../../shared/service/fake-clock.ts';
 
@@ -49,7 +48,6 @@ function startCommand(bytesMax?: number): UndoJournal {
   return new UndoJournal({
     folder: { ...folder, log: (name) => (name === 'index.log' ? index : folder.log(name)) },
     isShortLived: true,
-    base64: tools.base64,
     clock,
     random: cryptoRandomGenerator,
     logger: silentLogger,

@@ -36,7 +36,6 @@ function startProcess(kind: 'window' | 'command') {
   const journal = new UndoJournal({
     folder: own(home),
     listOtherFolders,
-    base64: tools.base64,
     hashData: (data) => hashNodeData(tools, data),
     clock,
     random: cryptoRandomGenerator,

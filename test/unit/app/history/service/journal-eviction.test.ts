@@ -5,7 +5,6 @@ import { UndoJournal } from '#app/history/service/journal.ts';
 import { createPlaceholderBeforeImage, UNKNOWN_STAT } from '#app/history/service/read-before-image.ts';
 import { silentLogger } from '#core/base/logger.ts';
 import { createSeededRandom } from '#core/base/random.ts';
-import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { createFakeClock } from '../../shared/service/fake-clock.ts';
 import { createInMemoryLogFolder } from '../../shared/service/memory-logs.ts';
 
@@ -17,7 +16,6 @@ function setUp() {
   const onEvicted = vi.fn<() => void>();
   const journal = new UndoJournal({
     folder: createInMemoryLogFolder(),
-    base64: nodeJsTransferPlatformUtils.base64,
     clock,
     random: createSeededRandom(1),
     logger: silentLogger,

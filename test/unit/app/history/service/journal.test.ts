@@ -5,14 +5,12 @@ import { createSeededRandom } from '#core/base/random.ts';
 import { silentLogger } from '#core/base/logger.ts';
 import type { HistoryOperation } from '#app/history/contract/history.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { formatJournalEntry, parseJournalEntry, type JournalEntry } from '#app/history/service/journal-entry.ts';
 import { UndoJournal } from '#app/history/service/journal.ts';
 import { createFakeClock } from '../../shared/service/fake-clock.ts';
 import { createInMemoryLogFolder, type InMemoryLogFolder } from '../../shared/service/memory-logs.ts';
 import { CreatedZnodeJournalWriter } from '#core/transfer/write/created-journal.ts';
 
-const { base64 } = nodeJsTransferPlatformUtils;
 const operationInfo = { ensemble: 'orders', profileId: 'p1', kind: 'delete', path: '/a' } as const;
 
 function createImage(path: string, data: Uint8Array | null = new Uint8Array([0, 255, 10])): JournalEntry {
@@ -53,7 +51,6 @@ function openJournal(
   const events: JournalEvents = { changed: [], forgotten: [] };
   const journal = new UndoJournal({
     folder,
-    base64,
     clock: createFakeClock(),
     random: createSeededRandom(folder.appends + 1),
     logger: silentLogger,
@@ -73,16 +70,10 @@ async function readEntries(journal: UndoJournal, operationId: string): Promise<J
 test('an entry round-trips with every byte and all 64 bits of its ids, and an invalid line is rejected', () => {
   for (const data of [null, new Uint8Array(0), new Uint8Array([0, 1, 254, 255])]) {
     const image = createImage('/a "b"\u2028/c', data);
-    expect(parseJournalEntry(formatJournalEntry(image, base64), base64)).toEqual(image);
+    expect(parseJournalEntry(formatJournalEntry(image))).toEqual(image);
   }
-  for (const text of [
-    '',
-    '{',
-    '[]',
-    '{"path":"/a"}',
-    formatJournalEntry(createImage('/a'), base64).replace('"AP8K"', '"?"'),
-  ]) {
-    expect(() => parseJournalEntry(text, base64)).toThrow(/is corrupt/);
+  for (const text of ['', '{', '[]', '{"path":"/a"}', formatJournalEntry(createImage('/a')).replace('"AP8K"', '"?"')]) {
+    expect(() => parseJournalEntry(text)).toThrow(/is corrupt/);
   }
 });
 
@@ -318,7 +309,7 @@ test('an undo reports a failed background write of its record at the next flush 
 
 test('passwords that are stored in auth entries are removed once', async () => {
   const folder = createInMemoryLogFolder();
-  const { crc: _crc, ...image } = JSON.parse(formatJournalEntry(createImage('/a'), base64)) as Record<string, unknown>;
+  const { crc: _crc, ...image } = JSON.parse(formatJournalEntry(createImage('/a'))) as Record<string, unknown>;
   const stored = {
     create: { ...image, acl: [{ perms: 31, id: { scheme: 'auth', id: 'bob:hunter2' } }] },
     setAcl: { ...image, after: 'auth:[[31,"auth","bob:hunter2"]]' },

@@ -25,7 +25,6 @@ function readSample(commit: string): Map<string, string[]> {
 const openJournal = (files: Map<string, string[]>): UndoJournal =>
   new UndoJournal({
     folder: createInMemoryLogFolder(files),
-    base64: tools.base64,
     clock: createFakeClock(),
     random: createSeededRandom(1),
     logger: silentLogger,

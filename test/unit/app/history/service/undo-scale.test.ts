@@ -48,7 +48,6 @@ async function deleteRecorded(paths: readonly string[], bytesMax = Infinity) {
   const journal = new UndoJournal({
     folder,
     bytesMax,
-    base64: tools.base64,
     clock: createFakeClock(),
     random: createSeededRandom(2),
     logger: silentLogger,

@@ -35,7 +35,6 @@ test(
     const folder = createInMemoryLogFolder();
     const journal = new UndoJournal({
       folder,
-      base64: tools.base64,
       clock: createFakeClock(),
       random: createSeededRandom(4),
       logger: silentLogger,

@@ -89,7 +89,6 @@ function setUp() {
   };
   const journal = new UndoJournal({
     folder: logs,
-    base64: transfer.tools.base64,
     clock: nodeJsClock,
     random: createSeededRandom(2),
     logger: silentLogger,

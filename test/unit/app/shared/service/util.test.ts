@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { CancelledError } from '#core/model/errors.ts';
-import { toBase64 } from '#core/base/base64.ts';
 import { createCancelSource, cancellableSleep, withTimeout } from '#core/tasks/cancel.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { LruMap } from '#app/shared/service/util/lru-map.ts';
@@ -153,11 +152,4 @@ test('the LRU map evicts the least recently used entry', () => {
   map.get('a');
   map.set('c', 3);
   expect([map.get('a'), map.get('b'), map.get('c'), map.size]).toEqual([1, undefined, 3, 2]);
-});
-
-test('base64 encoding matches Buffer for every length', () => {
-  for (const length of range(40)) {
-    const bytes = Uint8Array.from(range(length), (index) => (index * 37 + length) & 0xff);
-    expect(toBase64(bytes)).toBe(Buffer.from(bytes).toString('base64'));
-  }
 });

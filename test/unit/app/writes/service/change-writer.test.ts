@@ -39,7 +39,7 @@ async function setUp() {
   for (const path of ['/a', '/b']) ensemble.put(path, 'old');
   ensemble.put('/secret', 'old', grantAnyone(Perms.WRITE));
   const ignore = (): void => undefined;
-  const journal = new UndoJournal({ ...h.ports, folder, base64: tools.base64, onChanged: ignore, onForgotten: ignore });
+  const journal = new UndoJournal({ ...h.ports, folder, onChanged: ignore, onForgotten: ignore });
   const writer = new ChangeWriter({ journal, tools, clock, tasks: new TaskManager() });
   const session = { client, origin: { ensemble: 'orders', profileId: 'p1' } };
   const records: ChangeRecord[] = [];

@@ -64,14 +64,8 @@ export function groupTableRows<Row>(
   rows: readonly Row[],
   groupOf: (row: Row) => string,
 ): readonly TableRowGroup<Row>[] {
-  const groups = new Map<string, Row[]>();
-  for (const row of rows) {
-    const name = groupOf(row);
-    const existing = groups.get(name);
-    if (existing === undefined) groups.set(name, [row]);
-    else existing.push(row);
-  }
-  return [...groups].map(([name, members]) => ({ name, rows: members }));
+  const groups = Map.groupBy(rows, (row) => groupOf(row));
+  return Array.from(groups, ([name, members]) => ({ name, rows: members }));
 }
 
 /** Truncates the groups to `maxRows` rows in total, filling the earlier groups first. */
