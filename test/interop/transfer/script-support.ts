@@ -1,7 +1,7 @@
 /** Runs the built command line as a script would. Each test has its own subtree of an Apache server, and its own home. */
 
-import { mkdtempSync } from 'node:fs';
-import { join } from 'node:path';
+import { globSync, mkdirSync, mkdtempSync, renameSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { afterAll, beforeAll, beforeEach } from 'vitest';
 import { getUndoId } from '#app/history/contract/history.ts';
 import { silentLogger } from '#core/base/logger.ts';
@@ -38,6 +38,16 @@ interface EndLine {
 
 export const world = {} as { superuser: ZooKeeper; address: string; home: string; root: string };
 
+/** A command without its code cache needs twice the CPU time, so each home takes over those of the previous test. */
+function createHome(directory: string): string {
+  const home = mkdtempSync(join(directory, 'home-'));
+  for (const cache of globSync('home-*/console/*code-cache', { cwd: directory })) {
+    mkdirSync(join(home, 'console'), { recursive: true, mode: 0o700 });
+    renameSync(join(directory, cache), join(home, 'console', basename(cache)));
+  }
+  return home;
+}
+
 export function useScriptServer(): void {
   let server: ServerGroupHandle;
   let directory: string;
@@ -50,7 +60,7 @@ export function useScriptServer(): void {
     await world.superuser.addAuth('digest', Buffer.from('super:secret'));
   });
   beforeEach(async () => {
-    world.home = mkdtempSync(join(directory, 'home-'));
+    world.home = createHome(directory);
     world.root = `/app${++roots}`;
     await world.superuser.create(world.root, null);
   });
