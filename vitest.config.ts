@@ -65,6 +65,7 @@ const sharedProcess = {
 };
 const apacheSetup = 'test/support/apache-setup.ts';
 const systemSetup = ['test/support/build-app.ts', apacheSetup];
+const interopOptions = { globalSetup: systemSetup, testTimeout: seconds(240), hookTimeout: seconds(300) };
 
 /** Some unit tests wait for timers or child processes, so one extra worker keeps the cores busy. */
 const defaultWorkerCount = Math.min(availableParallelism() + 1, 8);
@@ -80,7 +81,9 @@ export default defineConfig({
   test: {
     // The suites inherit this setting, and it would then override the command line.
     ...(process.argv.some((argument) => argument.startsWith('--maxWorkers')) ? {} : { maxWorkers: defaultWorkerCount }),
-    tags: [{ name: 'slow', description: 'A unit or component test that the core level runs instead of `npm test`.' }],
+    tags: [{ name: 'slow', description: 'A test that a level runs instead of `npm test`.' }],
+    // On a shared server, a module that one suite leaves to Node would also escape the mocks of the others.
+    sharedViteServer: false,
     // Each run, and each stage of `npm run test:all`, would otherwise transform the same source files again.
     fsModuleCache: true,
     // This also ends a polled function that is still running, so it leaves room for a command on a busy machine.
@@ -113,7 +116,11 @@ export default defineConfig({
         setupFiles: [unitSetup, 'test/component/support/setup.ts'],
         exclude: [ISOLATED_FILES],
       }),
-      defineSuite('isolated', [ISOLATED_FILES], { ...simOptions, execArgv: garbageCollectorFlags }),
+      defineSuite('isolated', [ISOLATED_FILES], {
+        ...simOptions,
+        execArgv: garbageCollectorFlags,
+        exclude: ['test/interop/**'],
+      }),
       defineSuite('sim', ['test/sim/**/*.test.ts'], {
         ...simOptions,
         ...sharedProcess,
@@ -121,19 +128,17 @@ export default defineConfig({
       }),
       defineSuite('smoke', ['test/smoke/*.test.ts'], { ...unitOptions, ...sharedProcess }),
       defineSuite('interop', ['test/interop/**/*.test.ts'], {
+        ...interopOptions,
         ...sharedProcess,
-        globalSetup: systemSetup,
-        testTimeout: seconds(240),
-        hookTimeout: seconds(300),
+        exclude: [ISOLATED_FILES],
       }),
+      defineSuite('interop-isolated', ['test/interop/**/*.isolated.test.ts'], interopOptions),
       // Without Electron, only the suite's own test runs, and it reports what to install.
       defineSuite('electron-runtime', ['test/electron-runtime/*.test.ts', ...(electron ? electronRuntimeFiles : [])], {
         ...(electron ? { pool: createElectronPool(electron.executable) } : {}),
+        ...interopOptions,
         isolate: false,
         exclude: [ISOLATED_FILES],
-        globalSetup: systemSetup,
-        testTimeout: seconds(240),
-        hookTimeout: seconds(300),
       }),
       // Browser test files share processes, so that each worker keeps its browser and the page's compiled scripts.
       defineSuite('e2e', ['test/e2e/**/*.test.ts'], {

@@ -12,7 +12,7 @@ import { findSoakFiles, listSuiteFiles } from './testing/test-files.mjs';
 import { addToolsToPath } from './testing/tools.mjs';
 
 /** The tests of these suites that have the tag `slow` belong to the levels, and the others to `npm test`. */
-const SUITES_WITH_SLOW_TESTS = ['unit', 'component'];
+const SUITES_WITH_SLOW_TESTS = ['unit', 'component', 'sim'];
 const ONLY_SLOW_TESTS = '--tags-filter=slow';
 const WITHOUT_SLOW_TESTS = '--tags-filter=!slow';
 
@@ -85,7 +85,7 @@ const build = () => runStage('build', 'npm run --silent build');
 /** Loading the whole UI into a further worker costs more than the component tests that it would take over. */
 const runQuickTests = () =>
   Promise.all([
-    runSuites('unit and smoke', ['unit', 'smoke'], {
+    runSuites('unit and smoke', ['unit', 'sim', 'smoke'], {
       flags: [`--maxWorkers=${Math.min(availableParallelism(), 8)}`, WITHOUT_SLOW_TESTS],
     }),
     runSuites('component', ['component'], { flags: ['--maxWorkers=1', WITHOUT_SLOW_TESTS] }),
@@ -125,7 +125,7 @@ async function runUiTests(runSuite) {
 /** @param {FileSelector} isSelected */
 async function runSystemTests(isSelected) {
   // Either sequence may finish first, depending on the machine. It then takes the suites that are still waiting.
-  const waitingSuites = ['electron-runtime', 'sim', 'isolated', ...SUITES_WITH_SLOW_TESTS];
+  const waitingSuites = ['electron-runtime', 'interop-isolated', 'isolated', ...SUITES_WITH_SLOW_TESTS];
   const runSuite = await prepareSuites(['interop', 'e2e', 'desktop', ...waitingSuites], isSelected);
   if (runSuite === null) return;
 

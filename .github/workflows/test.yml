@@ -1,4 +1,4 @@
-# Runs `npm test` on three systems with the oldest and the newest Node, and the full level on Linux, in shards.
+# Runs the unit tests on three systems with the oldest and the newest Node, and the full level on Linux, in shards.
 name: test
 
 on:

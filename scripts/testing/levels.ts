@@ -17,27 +17,27 @@ export const CORE_LEVEL = [
   'e2e/{lenses,locks,log-analysis,playground,rolling-restart,search,session-timeline,snapshots,traffic,transfer}',
 
   // Writes lose no data and widen no access, and an undo restores what they replaced.
-  'sim/{undo,review,write,stored}*',
-  'sim/{connection-targets,consistent-export,ensemble-evidence}',
+  'sim/{undo,review,stored}*',
+  'sim/consistent-export',
   'interop/transfer/!(git-workflow|scripts)',
   'interop/console/{console,fields,safety,settings-readers,undo}',
   'interop/client/{faults,read-order,recipes-lost-replies,safe-create}',
   'interop/services/{acl-editor,hidden-hashes,read-only,search,stored-home,write-targets}',
-  'interop/local-ensemble/{launcher-errors,taken-port}',
+  'interop/local-ensemble/{launcher-errors,seed-and-properties,taken-port}',
   'interop/cli/edit',
 
   // The window keeps unsaved edits, and writes only what the user has selected and confirmed.
-  'e2e/{connection-target,console-safety,create-acl,editor-text,explorer-habits,notifications,selection}',
-  'e2e/{session-edits,transfer-safety,tree-clipboard,trouble-values,znode-pane}',
-  'desktop/{closing,drafts,restart}',
+  'e2e/{connection-target,console-safety,create-acl,editor-text,explorer-habits,live-features,notifications}',
+  'e2e/{selection,session-edits,transfer-safety,tree-clipboard,trouble-values,znode-pane}',
+  'desktop/{closing,drafts,integration,restart}',
 
   // Backups and the embedded server keep what they have acknowledged.
   'interop/backup/{check,disaster,incomplete,run}',
   'interop/data-dir/data-dir',
-  'interop/server/{differential,kill}',
+  'interop/server/{differential,kill,process}',
   'interop/server-disk/{apache-to-us,damage,full,us-to-apache}',
   'interop/server-ensemble/{damage,faults,sync}',
-  'sim/{standalone,quorum/ensemble-sample}',
+  'sim/standalone',
 
   // Reads, captures and maintenance hurt no server.
   'sim/{distant,subscriptions}/*',
@@ -47,9 +47,9 @@ export const CORE_LEVEL = [
   'e2e/{large-reads,tight-commands,tight-window,traffic-capture}',
 
   // Secrets stay hidden and reach only verified peers, and only a valid login gets access.
-  'interop/connections/{route-ssh,route-tls,tls-acceptor,tls-client,tls-webhook}',
-  'interop/{cli/messages,server/enforced-auth,server/sasl}',
-  'e2e/{hosts-browser,ordinary-values,znode-names}',
+  'interop/connections/{route-ssh,route-tls,tls-acceptor,tls-client,tls-key-stores,tls-webhook}',
+  'interop/{cli/access,cli/messages,server/enforced-auth,server/sasl}',
+  'e2e/{hosts-browser,ordinary-values,tables,znode-names}',
 
   // The package installs, and the documented interface of the last release still works.
   'interop/packages/{install,licences,renderer-start}',

@@ -20,7 +20,7 @@
  * The test suites whose failed files are retried. They depend on real processes and real time. A failure in any other
  * suite is a defect.
  */
-export const RETRIABLE_SUITES = ['interop', 'e2e'];
+export const RETRIABLE_SUITES = ['interop', 'interop-isolated', 'e2e'];
 /** If more files than this fail, they probably have a common cause, and a retry would only waste time. */
 const MAX_RETRIED_FILES = 8;
 const SLOWEST_FILES = 10;

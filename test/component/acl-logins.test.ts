@@ -73,7 +73,7 @@ test('a password that was entered twice is one login', async () => {
   await waitUntilSavable();
 });
 
-test('a new znode can get an earlier login', { tags: 'slow' }, async () => {
+test('a new znode can get an earlier login', async () => {
   const { connectionId, showDialog, readAcl } = await logInWith('right', 'typo');
   await showDialog({ kind: 'createNode', connectionId, parent: '/' });
   await fill('Path', '/new');
@@ -87,7 +87,7 @@ test('a new znode can get an earlier login', { tags: 'slow' }, async () => {
   expect(readAcl('/new')).toEqual([toEntry('right')]);
 });
 
-test('a bulk change asks too, and then about a chosen password outside ASCII', { tags: 'slow' }, async () => {
+test('a bulk change asks too, and then about a chosen password outside ASCII', async () => {
   const { connectionId, showDialog } = await logInWith('typo', 'pässwort');
   await showDialog({ kind: 'changeAcls', connectionId, paths: [PATH] });
   await selectOption('Scheme of entry 1', 'auth');

@@ -72,7 +72,7 @@ test('saving the ACL of one znode warns of wider access and of a lockout, and a 
   expect(readAcl('/live')).toEqual([`${keeper}:cdrwa`, `${DEPLOY}:crw`, 'world:anyone:r']);
 });
 
-test('the Add mode grants only the checked permissions, not those of the root', { tags: 'slow' }, async () => {
+test('the Add mode grants only the checked permissions, not those of the root', async () => {
   const { keeper, readAcl } = await openAclTab();
   await click('Apply to descendants');
   await click('Add');
@@ -86,32 +86,28 @@ test('the Add mode grants only the checked permissions, not those of the root', 
   expect(readAcl('/live/public')).toEqual(['world:anyone:cdrwa', `${DEPLOY}:r`]);
 });
 
-test(
-  'on production, a change that removes ADMIN needs an acknowledgement and the typed name',
-  { tags: 'slow' },
-  async () => {
-    const { keeper, readAcl } = await openAclTab({ environment: 'production', readOnly: false });
-    await click('Apply to descendants');
-    await click('Remove');
-    for (const name of ['Admin', 'Read', 'Write', 'Create', 'Delete']) await click(`${name} permission for entry 1`);
-    await waitForText('This change would remove every ACL entry');
-    for (const name of ['Read', 'Write', 'Create', 'Delete']) await click(`${name} permission for entry 1`);
-    await waitForText('No client keeps ADMIN on 4 znodes.');
-    await waitForText('You lose ADMIN on 1 znode.');
+test('on production, a change that removes ADMIN needs an acknowledgement and the typed name', async () => {
+  const { keeper, readAcl } = await openAclTab({ environment: 'production', readOnly: false });
+  await click('Apply to descendants');
+  await click('Remove');
+  for (const name of ['Admin', 'Read', 'Write', 'Create', 'Delete']) await click(`${name} permission for entry 1`);
+  await waitForText('This change would remove every ACL entry');
+  for (const name of ['Read', 'Write', 'Create', 'Delete']) await click(`${name} permission for entry 1`);
+  await waitForText('No client keeps ADMIN on 4 znodes.');
+  await waitForText('You lose ADMIN on 1 znode.');
 
-    await click('Apply to 5 znodes…');
-    await fill(/^Type “live”/, 'live');
-    expect(await isDisabled('Apply to 5 znodes')).toBe(true);
-    await click(/^I understand/);
-    await fill(/^Type “live”/, 'wrong');
-    expect(await isDisabled('Apply to 5 znodes')).toBe(true);
-    await fill(/^Type “live”/, 'live');
-    await click('Apply to 5 znodes');
-    await waitForText('Changed the ACLs of 5 znodes');
-    expect(readAcl('/live/payments')).toEqual([`${keeper}:cdrw`]);
-    await waitForText('Editing is disabled, because saving would overwrite the real hashes');
-  },
-);
+  await click('Apply to 5 znodes…');
+  await fill(/^Type “live”/, 'live');
+  expect(await isDisabled('Apply to 5 znodes')).toBe(true);
+  await click(/^I understand/);
+  await fill(/^Type “live”/, 'wrong');
+  expect(await isDisabled('Apply to 5 znodes')).toBe(true);
+  await fill(/^Type “live”/, 'live');
+  await click('Apply to 5 znodes');
+  await waitForText('Changed the ACLs of 5 znodes');
+  expect(readAcl('/live/payments')).toEqual([`${keeper}:cdrw`]);
+  await waitForText('Editing is disabled, because saving would overwrite the real hashes');
+});
 
 test('restricting a znode to another user takes one review, which says who keeps access', async () => {
   const { readAcl } = await openAclTab({ environment: 'production', readOnly: true });
@@ -184,7 +180,7 @@ test('a review that takes nothing away and adds no user mentions neither childre
   expect(document.body.textContent).not.toMatch(/inherited|Copy password/);
 });
 
-test('an x509 subject from OpenSSL changes only when the offer is accepted', { tags: 'slow' }, async () => {
+test('an x509 subject from OpenSSL changes only when the offer is accepted', async () => {
   const { readAcl } = await openAclTab({}, '/leaf');
   await click('Add entry');
   await selectOption('Scheme of entry 2', 'x509');
@@ -259,7 +255,7 @@ test('a failed login writes nothing', async () => {
   expect(readAcl('/leaf')).toEqual(['world:anyone:cdrwa']);
 });
 
-test('no login is offered if the session keeps its access', { tags: 'slow' }, async () => {
+test('no login is offered if the session keeps its access', async () => {
   await openAclTab({}, '/leaf');
   await restrictToOwnUser();
   await findControl('Copy password');

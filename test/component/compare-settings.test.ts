@@ -23,65 +23,53 @@ const APP: Znodes = {
   ],
 };
 
-test(
-  'each setting has a row with its masks, and three clicks copy one on production, and nothing else',
-  { tags: 'slow' },
-  async () => {
-    const { read } = await openComparison(APP);
-    expect(listNames()).toEqual(['app', 'db.host', 'db.password', 'cache.pool', 'Layout']);
-    await waitForText('4 differences');
-    expect(listRows()[2]?.textContent).toContain('Secret differs');
-    expect(document.querySelector('.compare-table')?.innerHTML).not.toContain('hunter');
+test('each setting has a row with its masks, and three clicks copy one on production, and nothing else', async () => {
+  const { read } = await openComparison(APP);
+  expect(listNames()).toEqual(['app', 'db.host', 'db.password', 'cache.pool', 'Layout']);
+  await waitForText('4 differences');
+  expect(listRows()[2]?.textContent).toContain('Secret differs');
+  expect(document.querySelector('.compare-table')?.innerHTML).not.toContain('hunter');
 
-    await click('Copy to /b');
-    await checkRows('cache.pool');
-    await waitForText('Change 1 setting');
-    await click('Copy 1 znode');
-    await waitFor(() => expect(read('/b/app')).toBe(APP['app']![1]!.replace('pool: 5', 'pool: 50')));
-  },
-);
+  await click('Copy to /b');
+  await checkRows('cache.pool');
+  await waitForText('Change 1 setting');
+  await click('Copy 1 znode');
+  await waitFor(() => expect(read('/b/app')).toBe(APP['app']![1]!.replace('pool: 5', 'pool: 50')));
+});
 
-test(
-  'a click on a row selects nothing, no direction is preselected, and another one clears the ticks',
-  { tags: 'slow' },
-  async () => {
-    await openComparison(APP);
-    await findRow('db.host').trigger('click');
-    await checkRows('cache.pool');
-    await waitForText('Choose a direction');
-    expect(await isDisabled('Copy 0 znodes')).toBe(true);
+test('a click on a row selects nothing, no direction is preselected, and another one clears the ticks', async () => {
+  await openComparison(APP);
+  await findRow('db.host').trigger('click');
+  await checkRows('cache.pool');
+  await waitForText('Choose a direction');
+  expect(await isDisabled('Copy 0 znodes')).toBe(true);
 
-    await click('Copy to /b');
-    expect(listSelected()).toEqual(['cache.pool']);
-    await click('Copy to /a');
-    expect(listSelected()).toEqual([]);
-  },
-);
+  await click('Copy to /b');
+  expect(listSelected()).toEqual(['cache.pool']);
+  await click('Copy to /a');
+  expect(listSelected()).toEqual([]);
+});
 
-test(
-  'a selection survives the filters, and the button counts its hidden rows and deletions',
-  { tags: 'slow' },
-  async () => {
-    const plain = Object.fromEntries(['c', 'd', 'e'].map((name) => [name, ['1', '2'] as const]));
-    const { ensemble, read } = await openComparison({ ...APP, ...plain, old: [null, 'x'] });
-    await click('Copy to /b');
-    await checkRows('cache.pool', 'old');
-    await fill('Filter by path or key', 'host');
-    await click('Different (7)');
-    await click('Select all differences');
+test('a selection survives the filters, and the button counts its hidden rows and deletions', async () => {
+  const plain = Object.fromEntries(['c', 'd', 'e'].map((name) => [name, ['1', '2'] as const]));
+  const { ensemble, read } = await openComparison({ ...APP, ...plain, old: [null, 'x'] });
+  await click('Copy to /b');
+  await checkRows('cache.pool', 'old');
+  await fill('Filter by path or key', 'host');
+  await click('Different (7)');
+  await click('Select all differences');
 
-    await fill(/to confirm/, 'b');
-    const label = 'Copy 1 znode and delete 1 znode (2 hidden rows)';
-    await click(label);
-    // The fake server cannot count a subtree, so any deletion looks large.
-    await waitForText('Delete most of the target?');
-    await click(label);
-    await waitFor(() =>
-      expect(read('/b/app')).toBe(APP['app']![1]!.replace('5\n', '50\n').replace('host: b', 'host: a')),
-    );
-    expect([read('/b/c'), ensemble.nodes.has('/b/old')]).toEqual(['2', false]);
-  },
-);
+  await fill(/to confirm/, 'b');
+  const label = 'Copy 1 znode and delete 1 znode (2 hidden rows)';
+  await click(label);
+  // The fake server cannot count a subtree, so any deletion looks large.
+  await waitForText('Delete most of the target?');
+  await click(label);
+  await waitFor(() =>
+    expect(read('/b/app')).toBe(APP['app']![1]!.replace('5\n', '50\n').replace('host: b', 'host: a')),
+  );
+  expect([read('/b/c'), ensemble.nodes.has('/b/old')]).toEqual(['2', false]);
+});
 
 test.each([
   [['ssl.store', 'ssl.type'], '/b', 'Remove 2 settings'],
@@ -94,7 +82,7 @@ test.each([
   await waitForText(effect);
 });
 
-test('formatting is copied only with every setting, as the whole value', { tags: 'slow' }, async () => {
+test('formatting is copied only with every setting, as the whole value', async () => {
   await openComparison(APP);
   await click('Copy to /b');
   await checkRows('Layout');
@@ -107,43 +95,35 @@ test('formatting is copied only with every setting, as the whole value', { tags:
   expect(await isDisabled('Copy 1 znode')).toBe(true);
 });
 
-test(
-  'a write of another client after the plan stops the whole transaction, and clears its row',
-  { tags: 'slow' },
-  async () => {
-    const { ensemble, read } = await openComparison({ ...APP, flags: ['{"beta": true}', '{"beta": false}'] });
-    await click('Copy to /b');
-    await checkRows('cache.pool', 'beta');
-    await waitForText('Atomic');
+test('a write of another client after the plan stops the whole transaction, and clears its row', async () => {
+  const { ensemble, read } = await openComparison({ ...APP, flags: ['{"beta": true}', '{"beta": false}'] });
+  await click('Copy to /b');
+  await checkRows('cache.pool', 'beta');
+  await waitForText('Atomic');
 
-    ensemble.put('/b/flags', '{"beta": false, "new": 1}');
-    await click('Copy 2 znodes');
-    await waitForText('/b/flags changed after the preview');
-    await waitFor(() => expect(listSelected()).toEqual(['cache.pool']));
-    expect([read('/b/app'), read('/b/flags')]).toEqual([APP['app']![1], '{"beta": false, "new": 1}']);
+  ensemble.put('/b/flags', '{"beta": false, "new": 1}');
+  await click('Copy 2 znodes');
+  await waitForText('/b/flags changed after the preview');
+  await waitFor(() => expect(listSelected()).toEqual(['cache.pool']));
+  expect([read('/b/app'), read('/b/flags')]).toEqual([APP['app']![1], '{"beta": false, "new": 1}']);
 
-    expect(document.body.textContent).toContain('changed after the preview');
-    await checkRows('cache.pool');
-    await waitFor(() => expect(document.body.textContent).not.toContain('changed after the preview'));
-  },
-);
+  expect(document.body.textContent).toContain('changed after the preview');
+  await checkRows('cache.pool');
+  await waitFor(() => expect(document.body.textContent).not.toContain('changed after the preview'));
+});
 
-test.each(['/a/app', '/b/app'])(
-  'a row is not copied if %s has changed since it was shown',
-  { tags: 'slow' },
-  async (path) => {
-    const { ensemble, read } = await openComparison(APP);
-    ensemble.put(path, read(path).replace('pool: 5', 'pool: 7'));
-    await click('Copy to /b');
-    await checkRows('cache.pool');
-    await waitForText('1 selected znode has changed since its row was listed: /b/app');
-    expect(await isDisabled('Copy 1 znode')).toBe(true);
+test.each(['/a/app', '/b/app'])('a row is not copied if %s has changed since it was shown', async (path) => {
+  const { ensemble, read } = await openComparison(APP);
+  ensemble.put(path, read(path).replace('pool: 5', 'pool: 7'));
+  await click('Copy to /b');
+  await checkRows('cache.pool');
+  await waitForText('1 selected znode has changed since its row was listed: /b/app');
+  expect(await isDisabled('Copy 1 znode')).toBe(true);
 
-    await click('Compare again');
-    await waitFor(() => expect(findRow('cache.pool').text()).toContain('7'));
-    expect(listSelected()).toEqual([]);
-  },
-);
+  await click('Compare again');
+  await waitFor(() => expect(findRow('cache.pool').text()).toContain('7'));
+  expect(listSelected()).toEqual([]);
+});
 
 test('a setting is not copied into a value that can no longer be parsed', async () => {
   const { ensemble } = await openComparison(APP);
@@ -153,66 +133,54 @@ test('a setting is not copied into a value that can no longer be parsed', async 
   await waitForText('Skip it: the values can no longer be compared by setting');
 });
 
-test(
-  'a setting does not take the ACL along, and one of a private znode warns and needs the name',
-  { tags: 'slow' },
-  async () => {
-    const { read, readAcl } = await openComparison(APP, { isSourcePrivate: true });
-    expect(listNames().at(-1)).toBe('Attributes');
-    await click('Copy to /b');
-    await checkRows('cache.pool');
-    await waitForText('may get a private value');
-    expect(await isDisabled('Copy 1 znode')).toBe(true);
+test('a setting does not take the ACL along, and one of a private znode warns and needs the name', async () => {
+  const { read, readAcl } = await openComparison(APP, { isSourcePrivate: true });
+  expect(listNames().at(-1)).toBe('Attributes');
+  await click('Copy to /b');
+  await checkRows('cache.pool');
+  await waitForText('may get a private value');
+  expect(await isDisabled('Copy 1 znode')).toBe(true);
 
-    await fill(/to confirm/, 'b');
-    await click('Copy 1 znode');
-    await waitFor(() => expect(read('/b/app')).toContain('pool: 50'));
-    expect(readAcl('/b/app')).toEqual(['world:anyone:cdrwa']);
-  },
-);
+  await fill(/to confirm/, 'b');
+  await click('Copy 1 znode');
+  await waitFor(() => expect(read('/b/app')).toContain('pool: 50'));
+  expect(readAcl('/b/app')).toEqual(['world:anyone:cdrwa']);
+});
 
-test(
-  'expected rows are folded. A missing key is still shown, but Select all leaves it out too',
-  { tags: 'slow' },
-  async () => {
-    const { read } = await openComparison({ ...APP, new: ['db.host=a\nport=1\n', 'port=1\nlog=on\n'] });
-    await mark('Mark in all znodes', 'db.host', 'db.password');
-    await waitForText('3 unexpected differences');
-    expect(listNames()).toEqual(['app', 'cache.pool', 'new', 'db.host', 'log']);
+test('expected rows are folded. A missing key is still shown, but Select all leaves it out too', async () => {
+  const { read } = await openComparison({ ...APP, new: ['db.host=a\nport=1\n', 'port=1\nlog=on\n'] });
+  await mark('Mark in all znodes', 'db.host', 'db.password');
+  await waitForText('3 unexpected differences');
+  expect(listNames()).toEqual(['app', 'cache.pool', 'new', 'db.host', 'log']);
 
-    await click(/^Show \d expected/);
-    await waitFor(() => expect(listNames()).toContain('db.password'));
-    await click('Copy to /b');
-    await click('Select all differences');
-    await waitForText('1 marked setting is left out, unless you select its own row: db.host in /b/new.');
-    await click('Copy 2 znodes');
-    await waitFor(() => expect(read('/b/new')).toBe('port=1\n'));
-    expect(read('/b/app')).toBe(APP['app']![1]!.replace('pool: 5', 'pool: 50'));
-  },
-);
+  await click(/^Show \d expected/);
+  await waitFor(() => expect(listNames()).toContain('db.password'));
+  await click('Copy to /b');
+  await click('Select all differences');
+  await waitForText('1 marked setting is left out, unless you select its own row: db.host in /b/new.');
+  await click('Copy 2 znodes');
+  await waitFor(() => expect(read('/b/new')).toBe('port=1\n'));
+  expect(read('/b/app')).toBe(APP['app']![1]!.replace('pool: 5', 'pool: 50'));
+});
 
-test(
-  'a pair with only expected differences says so, and its marks hold no value and can be removed',
-  { tags: 'slow' },
-  async () => {
-    const tokens = ['{"tokens": {"hunter": "ann"}}', '{"tokens": {"hunter": "bob"}}'] as const;
-    const { harness } = await openComparison({ host: ['db-1', 'db-2'], users: tokens });
-    const spy = vi.spyOn(harness.dispatcher, 'call');
-    await mark('Mark in these znodes', 'host', 'tokens.••••••');
-    await waitForText('No unexpected differences');
-    expect(spy.mock.calls.find(([, name]) => name === 'compare.changeExpected')?.[2]).toMatchObject({
-      add: [
-        { znode: 'host', key: '*' },
-        { znode: 'users', key: 'tokens.*' },
-      ],
-    });
+test('a pair with only expected differences says so, and its marks hold no value and can be removed', async () => {
+  const tokens = ['{"tokens": {"hunter": "ann"}}', '{"tokens": {"hunter": "bob"}}'] as const;
+  const { harness } = await openComparison({ host: ['db-1', 'db-2'], users: tokens });
+  const spy = vi.spyOn(harness.dispatcher, 'call');
+  await mark('Mark in these znodes', 'host', 'tokens.••••••');
+  await waitForText('No unexpected differences');
+  expect(spy.mock.calls.find(([, name]) => name === 'compare.changeExpected')?.[2]).toMatchObject({
+    add: [
+      { znode: 'host', key: '*' },
+      { znode: 'users', key: 'tokens.*' },
+    ],
+  });
 
-    await click('Show 2 expected');
-    await waitFor(() => expect(listNames()).toContain('host'));
-    await mark('Remove mark', 'host');
-    await waitForText('1 unexpected difference');
-  },
-);
+  await click('Show 2 expected');
+  await waitFor(() => expect(listNames()).toContain('host'));
+  await mark('Remove mark', 'host');
+  await waitForText('1 unexpected difference');
+});
 
 test('Mark in all znodes marks the plain znodes of that name', async () => {
   const differing = ['1', '2'] as const;
@@ -226,7 +194,7 @@ test('a znode whose whole value is masked shows no keys', async () => {
   expect(listNames()).toEqual(['credentials']);
 });
 
-test('a value that a lens calls secret shows no settings, and is selected whole', { tags: 'slow' }, async () => {
+test('a value that a lens calls secret shows no settings, and is selected whole', async () => {
   await openRestore(APP, () => void vi.spyOn(useLensesStore(), 'isSecret').mockReturnValue(true));
   expect(listNames()).toEqual(['app']);
   expect(listSelected()).toEqual(['app']);
@@ -238,7 +206,7 @@ test('the rows mask the whole password of a znode named *.properties', async () 
   expect(document.body.textContent).not.toContain('hunter');
 });
 
-test('a restore puts back one setting, and keeps a later change beside it', { tags: 'slow' }, async () => {
+test('a restore puts back one setting, and keeps a later change beside it', async () => {
   const { read } = await openRestore({ app: ['pool=5\nlog=info\n', 'pool=50\nlog=debug\n'], flag: ['on', 'off'] });
   expect(listSelected()).toEqual(['app', 'pool', 'log', 'flag']);
   expect(findRow('pool').text()).toMatch(/50.*5/);

@@ -61,26 +61,22 @@ test('while a refresh has no result, the filters count the rows that are still s
   await waitForText('All (2)');
 });
 
-test(
-  'a copied row whose values have not been read says so, instead of showing empty values',
-  { tags: 'slow' },
-  async () => {
-    const { harness, connectionId, show } = await openWindow();
-    for (const root of ['/a', '/b']) {
-      harness.ensemble.put(root);
-      for (let at = 0; at < 100; at++) harness.ensemble.put(`${root}/n-${at}`, `from ${root}`);
-    }
-    const side = (path: string) => ({ kind: 'live', connectionId, path }) as const;
-    const work = { kind: 'compare', a: side('/a'), b: side('/b'), acl: true, ephemerals: false } as const;
-    const { jobId } = await useJobsStore().startReadJob(work, false);
-    await show(() => h(CompareView, { connectionId, subject: jobId }));
-    await waitForText('from /b');
+test('a copied row whose values have not been read says so, instead of showing empty values', async () => {
+  const { harness, connectionId, show } = await openWindow();
+  for (const root of ['/a', '/b']) {
+    harness.ensemble.put(root);
+    for (let at = 0; at < 100; at++) harness.ensemble.put(`${root}/n-${at}`, `from ${root}`);
+  }
+  const side = (path: string) => ({ kind: 'live', connectionId, path }) as const;
+  const work = { kind: 'compare', a: side('/a'), b: side('/b'), acl: true, ephemerals: false } as const;
+  const { jobId } = await useJobsStore().startReadJob(work, false);
+  await show(() => h(CompareView, { connectionId, subject: jobId }));
+  await waitForText('from /b');
 
-    const list = new DOMWrapper(document.querySelector('.difference-table [role=listbox]'));
-    await list.trigger('keydown', { key: 'a', code: 'KeyA', ctrlKey: true });
-    await list.trigger('keydown', { key: 'c', code: 'KeyC', ctrlKey: true });
-    const lines = (await navigator.clipboard.readText()).split('\n');
-    expect(lines[1]).toMatch(/n-0\t.*\tfrom \/a\tfrom \/b$/);
-    expect(lines[100]).toMatch(/n-99\t.*\tunknown\tunknown$/i);
-  },
-);
+  const list = new DOMWrapper(document.querySelector('.difference-table [role=listbox]'));
+  await list.trigger('keydown', { key: 'a', code: 'KeyA', ctrlKey: true });
+  await list.trigger('keydown', { key: 'c', code: 'KeyC', ctrlKey: true });
+  const lines = (await navigator.clipboard.readText()).split('\n');
+  expect(lines[1]).toMatch(/n-0\t.*\tfrom \/a\tfrom \/b$/);
+  expect(lines[100]).toMatch(/n-99\t.*\tunknown\tunknown$/i);
+});

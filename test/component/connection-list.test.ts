@@ -49,7 +49,7 @@ test('connections and groups move with the keyboard, and the saved connections k
   expect(useConnectionListStore(createPinia()).layout).toEqual(layout);
 });
 
-test('a collapsed group hides its connections, except from the filter', { tags: 'slow' }, async () => {
+test('a collapsed group hides its connections, except from the filter', async () => {
   await openStartPage();
   await click('dev');
   expect(readList()).toBe('dev prod c d');

@@ -1,5 +1,4 @@
 /** Tests custom formats in the editor, its saves, comparisons and dialogs, on the real stores and services. */
-// @module-tag slow
 
 import { flushPromises } from '@vue/test-utils';
 import { describe, expect, test, vi } from 'vitest';

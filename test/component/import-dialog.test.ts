@@ -75,24 +75,20 @@ test("the review of a profile's document selects no deletion, and asks before it
   expect([applying.isConfirming.value, applying.deletion.value]).toEqual([true, { deleted: 3, total: 5 }]);
 });
 
-test(
-  'a comparison with a configuration file shows the key of a znode with a dotted name',
-  { tags: 'slow' },
-  async () => {
-    const { harness, connectionId, create, showDialog } = await openWindow();
-    for (const path of ['/app', '/app/db.port']) create(path, 'world:anyone:cdrwa');
-    harness.transfer.files.contents.set(FILE, encodeUtf8(TEXT));
-    await showDialog({ kind: 'transfer', what: 'compare', connectionId, path: '/app' });
-    await selectOption('Compare with', 'File');
-    await fill(/^File/, FILE);
-    await selectOption('Format', 'YAML configuration');
-    await selectOption('Document', '2: line 3, profile prod');
-    await click('Compare');
-    await waitFor(() => expect(useJobsStore().list).toMatchObject([{ state: 'done', counts: { change: 1 } }]));
-    const { b } = await harness.call('jobs.difference', { jobId: useJobsStore().list[0]!.jobId, path: 'db.port' });
-    expect(b?.data && decodeUtf8(b.data)).toBe('2');
-  },
-);
+test('a comparison with a configuration file shows the key of a znode with a dotted name', async () => {
+  const { harness, connectionId, create, showDialog } = await openWindow();
+  for (const path of ['/app', '/app/db.port']) create(path, 'world:anyone:cdrwa');
+  harness.transfer.files.contents.set(FILE, encodeUtf8(TEXT));
+  await showDialog({ kind: 'transfer', what: 'compare', connectionId, path: '/app' });
+  await selectOption('Compare with', 'File');
+  await fill(/^File/, FILE);
+  await selectOption('Format', 'YAML configuration');
+  await selectOption('Document', '2: line 3, profile prod');
+  await click('Compare');
+  await waitFor(() => expect(useJobsStore().list).toMatchObject([{ state: 'done', counts: { change: 1 } }]));
+  const { b } = await harness.call('jobs.difference', { jobId: useJobsStore().list[0]!.jobId, path: 'db.port' });
+  expect(b?.data && decodeUtf8(b.data)).toBe('2');
+});
 
 test('the review of a configuration file does not preselect plain text on the path of a custom format', async () => {
   const { harness, connectionId, create, show } = await openWindow({}, { host: 'electron' });

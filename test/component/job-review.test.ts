@@ -45,26 +45,22 @@ test.each([
   expect(await isDisabled(/^(Copy|Move) \d/)).toBe(true);
 });
 
-test.each([true, false])(
-  'a copy leaves its tab open only if its source changes meanwhile: %s',
-  { tags: 'slow' },
-  async (isChanging) => {
-    const { ensemble, connectionId } = await review('copy', '/tree', '/new');
-    let added = 0;
-    ensemble.before = (_operation, path) => {
-      if (isChanging && path?.startsWith('/tree')) ensemble.put(`/tree/job-${added++}`);
-    };
-    await fill(/to confirm/, 'new');
-    await click(/^Copy 2 /);
-    (document.activeElement as HTMLElement).blur();
+test.each([true, false])('a copy leaves its tab open only if its source changes meanwhile: %s', async (isChanging) => {
+  const { ensemble, connectionId } = await review('copy', '/tree', '/new');
+  let added = 0;
+  ensemble.before = (_operation, path) => {
+    if (isChanging && path?.startsWith('/tree')) ensemble.put(`/tree/job-${added++}`);
+  };
+  await fill(/to confirm/, 'new');
+  await click(/^Copy 2 /);
+  (document.activeElement as HTMLElement).blur();
 
-    const findJob = () => useJobsStore().list.find(({ dryRun }) => !dryRun);
-    await waitFor(() => expect(findJob()?.state).toBe('done'));
-    expect(findJob()?.mayMixStates).toBe(isChanging || undefined);
-    await waitFor(() => expect(useTreeStore().of(connectionId).cursor.value).toBe('/new'));
-    expect(useWorkbenchStore().activeTab(connectionId)).toBe(isChanging ? `activity:${findJob()?.jobId}` : '/new');
-  },
-);
+  const findJob = () => useJobsStore().list.find(({ dryRun }) => !dryRun);
+  await waitFor(() => expect(findJob()?.state).toBe('done'));
+  expect(findJob()?.mayMixStates).toBe(isChanging || undefined);
+  await waitFor(() => expect(useTreeStore().of(connectionId).cursor.value).toBe('/new'));
+  expect(useWorkbenchStore().activeTab(connectionId)).toBe(isChanging ? `activity:${findJob()?.jobId}` : '/new');
+});
 
 test('a move mentions containers and TTLs without a warning', async () => {
   await review('move', '/leaf', '/new');
@@ -89,18 +85,14 @@ test.each([
   ['copy', 2, 'cp -r -f /tree /new'],
   ['move', 2, 'mv -f /tree /new'],
   ['copy', 1, null],
-] as const)(
-  'a reviewed %s of %i of 2 rows is offered as the command %s',
-  { tags: 'slow' },
-  async (kind, selected, command) => {
-    const { connectionId } = await review(kind, '/tree', '/new');
-    if (selected === 1) [...document.querySelectorAll<HTMLElement>('.difference-table .check')].at(-1)?.click();
-    await fill(/to confirm/, 'new');
-    await click(new RegExp(`^(Copy|Move) ${selected} `));
-    await waitFor(() => expect(useWorkbenchStore().activePath(connectionId)).toBe('/new'));
+] as const)('a reviewed %s of %i of 2 rows is offered as the command %s', async (kind, selected, command) => {
+  const { connectionId } = await review(kind, '/tree', '/new');
+  if (selected === 1) [...document.querySelectorAll<HTMLElement>('.difference-table .check')].at(-1)?.click();
+  await fill(/to confirm/, 'new');
+  await click(new RegExp(`^(Copy|Move) ${selected} `));
+  await waitFor(() => expect(useWorkbenchStore().activePath(connectionId)).toBe('/new'));
 
-    const job = useJobsStore().list.find(({ dryRun }) => !dryRun) ?? expect.unreachable();
-    expect(jobToConsoleCommand(job.work)).toBe(command);
-    expect(document.body.textContent.includes('Skipped: 1 znode that was not selected')).toBe(selected === 1);
-  },
-);
+  const job = useJobsStore().list.find(({ dryRun }) => !dryRun) ?? expect.unreachable();
+  expect(jobToConsoleCommand(job.work)).toBe(command);
+  expect(document.body.textContent.includes('Skipped: 1 znode that was not selected')).toBe(selected === 1);
+});

@@ -37,7 +37,7 @@ async function saveDuringSnapshot(root: string) {
   return { harness, connectionId, release, read };
 }
 
-test('a save below a running snapshot is written after it', { tags: 'slow' }, async () => {
+test('a save below a running snapshot is written after it', async () => {
   const { harness, release, read } = await saveDuringSnapshot('/a');
   await waitForText('Waiting for the snapshot');
   const statesAtWrite: unknown[] = [];

@@ -51,7 +51,7 @@ test('Data and Key/value edits are one undo entry, and the ACL is named as left 
   expect(await listHistory()).toEqual([2]);
 });
 
-test('values that need two transactions are not promised to change together', { tags: 'slow' }, async () => {
+test('values that need two transactions are not promised to change together', async () => {
   await review('a b '.repeat(100_000));
   await waitForText('so they are written in 2');
   expect(document.body.textContent).not.toContain('together or not at all');
@@ -60,7 +60,7 @@ test('values that need two transactions are not promised to change together', { 
 test.each([
   ['edited in two places', 1, '/a'],
   ['exceeds jute.maxbuffer', 270_000, '/a/b'],
-])('a value that is marked "%s" prevents the save', { tags: 'slow' }, async (message, repeats, tablePath) => {
+])('a value that is marked "%s" prevents the save', async (message, repeats, tablePath) => {
   const { listHistory } = await review('a b '.repeat(repeats), tablePath);
   await waitForText(message);
   expect([await isDisabled('Change 2 values'), await listHistory()]).toEqual([true, []]);
@@ -138,7 +138,7 @@ test('a conflict shows the lines that the other client has changed, also in a lo
   expect(document.querySelector('.theirs')?.textContent).toMatch(/31−max=131\+max=3/);
 });
 
-test('Keep editing tries to withdraw the running save', { tags: 'slow' }, async () => {
+test('Keep editing tries to withdraw the running save', async () => {
   const { holdCalls } = await review('new');
   const { release, count } = holdCalls('node.writeValues');
   await click('Change 2 values');
@@ -149,26 +149,22 @@ test('Keep editing tries to withdraw the running save', { tags: 'slow' }, async 
   await waitForText('It was too late to withdraw the save of 2 values');
 });
 
-test(
-  'a discarded save is not reported as withdrawn if its first transaction was written',
-  { tags: 'slow' },
-  async () => {
-    const { harness, connectionId, holdCalls } = await review('x'.repeat(600_000));
-    harness.ensemble.before = (operation, path) => {
-      if (operation === 'setData' && path === '/a/b') harness.ensemble.put(path, 'theirs');
-    };
-    const { release, count } = holdCalls('node.writeValues');
-    await click('Change 2 values');
-    await waitFor(() => expect(count()).toBe(1));
-    await click('Keep editing');
-    useNodeStore().takeTheirs(connectionId, '/a');
-    useConfigurationStore().discardEdit(toConfigTableId(connectionId, '/a'), '/a/b');
-    release();
-    await waitForText('Changed only 1 of 2 values');
-    const texts = useToastsStore().recent.map(({ text }) => text);
-    expect(texts.filter((text) => /withdr[ae]w/i.test(text))).toEqual([expect.stringContaining('It was too late')]);
-  },
-);
+test('a discarded save is not reported as withdrawn if its first transaction was written', async () => {
+  const { harness, connectionId, holdCalls } = await review('x'.repeat(600_000));
+  harness.ensemble.before = (operation, path) => {
+    if (operation === 'setData' && path === '/a/b') harness.ensemble.put(path, 'theirs');
+  };
+  const { release, count } = holdCalls('node.writeValues');
+  await click('Change 2 values');
+  await waitFor(() => expect(count()).toBe(1));
+  await click('Keep editing');
+  useNodeStore().takeTheirs(connectionId, '/a');
+  useConfigurationStore().discardEdit(toConfigTableId(connectionId, '/a'), '/a/b');
+  release();
+  await waitForText('Changed only 1 of 2 values');
+  const texts = useToastsStore().recent.map(({ text }) => text);
+  expect(texts.filter((text) => /withdr[ae]w/i.test(text))).toEqual([expect.stringContaining('It was too late')]);
+});
 
 test.each([
   [10, false],

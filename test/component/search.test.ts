@@ -48,7 +48,7 @@ const getFilter = async (): Promise<string> => (await findControl('Filter')).ele
 const isChosen = async (name: string): Promise<boolean> =>
   (await findControl(name)).attributes('aria-checked') === 'true';
 
-test('the switch chooses where words are searched, and writes that into the filter', { tags: 'slow' }, async () => {
+test('the switch chooses where words are searched, and writes that into the filter', async () => {
   const { search } = await openSearch();
   expect(await search('db-7')).toEqual(['/topics/orders/db-7']);
   await click('Data');
@@ -84,26 +84,22 @@ test('Go to path finds every name after one search, and starts no scan by itself
   expect(calls.mock.calls.filter(([, name]) => name !== 'tree.stats')).toEqual([]);
 });
 
-test(
-  'Enter in Go to path searches for the fragments of a path, and then offers to search the data',
-  { tags: 'slow' },
-  async () => {
-    const { harness, connectionId, suggest } = await openSearch();
-    const { search } = useSearchStore().of(connectionId);
-    const listHits = (): string[] => (search.walk.isActive ? [] : search.hits.map(({ path }) => path));
-    harness.ensemble.put('/apps/billing/url', 'jdbc:mysql://db-9/invoices');
+test('Enter in Go to path searches for the fragments of a path, and then offers to search the data', async () => {
+  const { harness, connectionId, suggest } = await openSearch();
+  const { search } = useSearchStore().of(connectionId);
+  const listHits = (): string[] => (search.walk.isActive ? [] : search.hits.map(({ path }) => path));
+  harness.ensemble.put('/apps/billing/url', 'jdbc:mysql://db-9/invoices');
 
-    await suggest('ord/pool');
-    await press(PATH_FIELD, 'Enter');
-    await waitFor(() => expect(listHits()).toEqual(['/apps/orders/pool']));
+  await suggest('ord/pool');
+  await press(PATH_FIELD, 'Enter');
+  await waitFor(() => expect(listHits()).toEqual(['/apps/orders/pool']));
 
-    await suggest('db-9/invoices');
-    await press(PATH_FIELD, 'Enter');
-    await waitForText('No znodes with a matching name');
-    await click('Search in data');
-    await waitFor(() => expect(listHits()).toEqual(['/apps/billing/url']));
-  },
-);
+  await suggest('db-9/invoices');
+  await press(PATH_FIELD, 'Enter');
+  await waitForText('No znodes with a matching name');
+  await click('Search in data');
+  await waitFor(() => expect(listHits()).toEqual(['/apps/billing/url']));
+});
 
 test('on production, Enter in Go to path only fills in the filter', async () => {
   const { connectionId, suggest } = await openSearch({ environment: 'production' });
@@ -113,22 +109,18 @@ test('on production, Enter in Go to path only fills in the filter', async () => 
   expect(useSearchStore().of(connectionId).search).toMatchObject({ pendingAction: null, ran: '' });
 });
 
-test(
-  'a search that skips a subtree keeps no list, and that of a subtree does not replace a larger one',
-  { tags: 'slow' },
-  async () => {
-    const { harness, connectionId, search, suggest } = await openSearch();
-    await search('not below /topics billing');
-    expect(usePathListsStore().of(connectionId)).toBeUndefined();
-    await search('below /topics billing');
-    expect(await suggest('db-7')).toEqual(['/topics/orders/db-7']);
-    await waitForText('Names from the last search of /topics');
-    await search('billing');
-    harness.ensemble.put('/topics/refunds');
-    await search('below /topics refunds');
-    expect([await suggest('refunds'), await suggest('pool')]).toEqual([['/topics/refunds'], ['/apps/orders/pool']]);
-  },
-);
+test('a search that skips a subtree keeps no list, and that of a subtree does not replace a larger one', async () => {
+  const { harness, connectionId, search, suggest } = await openSearch();
+  await search('not below /topics billing');
+  expect(usePathListsStore().of(connectionId)).toBeUndefined();
+  await search('below /topics billing');
+  expect(await suggest('db-7')).toEqual(['/topics/orders/db-7']);
+  await waitForText('Names from the last search of /topics');
+  await search('billing');
+  harness.ensemble.put('/topics/refunds');
+  await search('below /topics refunds');
+  expect([await suggest('refunds'), await suggest('pool')]).toEqual([['/topics/refunds'], ['/apps/orders/pool']]);
+});
 
 test("the list follows the app's writes and the open tree, and forgets a result that no longer exists", async () => {
   const { harness, connectionId, search, suggest } = await openSearch();

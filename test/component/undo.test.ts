@@ -116,7 +116,7 @@ test('the undo of a save restores a private value into an open znode only after 
   await waitFor(() => expect(decodeUtf8(harness.ensemble.node('/a').data!)).toBe('password'));
 });
 
-test('another choice for changed znodes withdraws the consent to more readers', { tags: 'slow' }, async () => {
+test('another choice for changed znodes withdraws the consent to more readers', async () => {
   const choose = (option: 'leave' | 'overwrite') =>
     selectOption(historyMessages.conflicts, historyMessages.conflictChoices[option]);
   await showUndoOfPrivateValue('later');

@@ -31,7 +31,7 @@ test('below a masked ACL, a new znode needs a selected ACL, and wider access mus
   await waitForText('No client will have ADMIN permission on the new parent znodes');
 });
 
-test('the ACL of a new znode and of its missing parents follows the typed path', { tags: 'slow' }, async () => {
+test('the ACL of a new znode and of its missing parents follows the typed path', async () => {
   const { keeper, readAcl } = await openCreateDialog();
   await fill('Path', '/vault/a/b');
   await selectOption('ACL', 'Read-only (world:anyone:r)');

@@ -55,17 +55,13 @@ async function openEditedZnode(profile: Partial<ProfileDraft> = {}) {
   };
 }
 
-test(
-  'Ctrl+S without a connection says that the data was not saved, and opens no review',
-  { tags: 'slow' },
-  async () => {
-    await openEditedZnode(PRODUCTION);
-    await disconnect();
-    await pressSave();
-    await waitForText(NOT_CONNECTED);
-    expect(document.querySelector('[role=dialog]')).toBeNull();
-  },
-);
+test('Ctrl+S without a connection says that the data was not saved, and opens no review', async () => {
+  await openEditedZnode(PRODUCTION);
+  await disconnect();
+  await pressSave();
+  await waitForText(NOT_CONNECTED);
+  expect(document.querySelector('[role=dialog]')).toBeNull();
+});
 
 test('a review whose connection is lost does not close silently', async () => {
   await openEditedZnode(PRODUCTION);
@@ -76,7 +72,7 @@ test('a review whose connection is lost does not close silently', async () => {
   await waitForText(NOT_CONNECTED);
 });
 
-test('Ctrl+S without a connection says that the ACL was not saved', { tags: 'slow' }, async () => {
+test('Ctrl+S without a connection says that the ACL was not saved', async () => {
   const { connectionId } = await openEditedZnode();
   useCommandsStore().run('showAclTab');
   await findControl('Add entry');
@@ -86,46 +82,38 @@ test('Ctrl+S without a connection says that the ACL was not saved', { tags: 'slo
   await waitForText(`The ACL was not saved. Your changes are still in the editor.${NOT_CONNECTED}`);
 });
 
-test(
-  'a conflict ends with the same buttons as a save, but does not recommend Overwrite',
-  { tags: 'slow' },
-  async () => {
-    const listButtons = () =>
-      [...document.querySelectorAll('[role=dialog] > footer button')].map(
-        (button) => `${button.textContent.trim()}${button.matches('.secondary') ? '' : '!'}`,
-      );
-    const { writeTheirs } = await openEditedZnode(PRODUCTION);
-    await pressSave();
-    await waitFor(() => expect(listButtons()).toEqual(['Keep editing', 'Save!']));
-    await click('Keep editing');
-    await writeTheirs();
-    await click('Compare');
-    await waitFor(() => expect(listButtons()).toEqual(['Take theirs', 'Keep editing', 'Overwrite version 1']));
-  },
-);
+test('a conflict ends with the same buttons as a save, but does not recommend Overwrite', async () => {
+  const listButtons = () =>
+    [...document.querySelectorAll('[role=dialog] > footer button')].map(
+      (button) => `${button.textContent.trim()}${button.matches('.secondary') ? '' : '!'}`,
+    );
+  const { writeTheirs } = await openEditedZnode(PRODUCTION);
+  await pressSave();
+  await waitFor(() => expect(listButtons()).toEqual(['Keep editing', 'Save!']));
+  await click('Keep editing');
+  await writeTheirs();
+  await click('Compare');
+  await waitFor(() => expect(listButtons()).toEqual(['Take theirs', 'Keep editing', 'Overwrite version 1']));
+});
 
-test(
-  'Keep editing tries to withdraw an overwrite, and a save that follows it still needs its review',
-  { tags: 'slow' },
-  async () => {
-    const { type, writeTheirs, holdCalls } = await openEditedZnode(PRODUCTION);
-    await writeTheirs();
-    await click('Compare');
-    const { release, count } = holdCalls('node.write');
-    await click(/^Overwrite/);
-    await waitFor(() => expect(count()).toBe(1));
-    await click('Keep editing');
-    type('later');
-    await pressSave();
-    // The held call has missed the cancellation, like a write that was already sent.
-    release();
-    await waitForText('It was too late to withdraw the save of /a');
-    await waitForText('Save /a?');
-    expect(count()).toBe(1);
-  },
-);
+test('Keep editing tries to withdraw an overwrite, and a save that follows it still needs its review', async () => {
+  const { type, writeTheirs, holdCalls } = await openEditedZnode(PRODUCTION);
+  await writeTheirs();
+  await click('Compare');
+  const { release, count } = holdCalls('node.write');
+  await click(/^Overwrite/);
+  await waitFor(() => expect(count()).toBe(1));
+  await click('Keep editing');
+  type('later');
+  await pressSave();
+  // The held call has missed the cancellation, like a write that was already sent.
+  release();
+  await waitForText('It was too late to withdraw the save of /a');
+  await waitForText('Save /a?');
+  expect(count()).toBe(1);
+});
 
-test('Save all offers no way out of a conflict while a save of that value is running', { tags: 'slow' }, async () => {
+test('Save all offers no way out of a conflict while a save of that value is running', async () => {
   const { connectionId, writeTheirs, holdCalls } = await openEditedZnode();
   await writeTheirs();
   const { release } = holdCalls('node.write');

@@ -2,6 +2,7 @@
  * Runs consistent exports on the embedded server, with writes between any two requests and with delayed replies. An
  * export that claims a zxid must equal the server's tree at that zxid. ZOOSCOPE_SEED replays one run.
  */
+// @module-tag slow
 
 import { describe, expect, test, vi } from 'vitest';
 import { createSeededRandom, randomIntBelow, type Random } from '../../src/core/base/random.ts';

@@ -1,4 +1,5 @@
 /** Tests the simulation itself: it must detect each of these deliberately injected faults. */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import { isSoakTestRun } from '../support/soak.ts';

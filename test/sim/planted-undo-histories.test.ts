@@ -1,4 +1,5 @@
 /** Shows that the model of mixed histories detects faults. They are planted around the app, so they fit any engine. */
+// @module-tag slow
 
 import { afterAll, expect, test } from 'vitest';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../support/process-guard.ts';

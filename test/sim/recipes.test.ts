@@ -2,6 +2,7 @@
  * Tests locks, elections, queues and counters under lost replies and expired sessions. ZOOSCOPE_SEEDS sets the number
  * of runs, and ZOOSCOPE_SEED runs a single seed.
  */
+// @module-tag slow
 
 import { expect, test, vi } from 'vitest';
 import { randomIntBelow } from '../../src/core/base/random.ts';

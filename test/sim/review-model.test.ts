@@ -1,4 +1,5 @@
 /** Runs the model of the review on the simulated server. test/e2e/rig-review.test.ts runs it on Apache's. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../src/core/base/utf8.ts';

@@ -207,57 +207,61 @@ test('a stopped job resumes with its selection', async () => {
   expect(parseStoredJob(serializeStoredJob(job))?.work).toEqual(job.work);
 });
 
-test('random changes before and after the preview: only selected and untouched znodes are restored', async () => {
-  const seen = new Set<string>();
-  for (let seed = 1; seed <= pickValueForRegularOrSoakRun({ regular: 40, soak: 1_000 }); seed++) {
-    const choices = new RandomScenarioGenerator(seed);
-    const paths = ['/t/a', '/t/a/a', '/t/a/b', '/t/b', '/t/b/a', '/t/c', '/t/d', '/t/d/a'];
-    const { simulation, edit, review, dump, saved } = await setUp(paths.slice(0, 6));
-    const disturb = async (times: number): Promise<void> => {
-      for (let left = times; left > 0; left--) {
-        const path = choices.pick(paths);
-        const kind = choices.pick([
-          'set',
-          'set',
-          'create',
-          'create',
-          'delete',
-          'delete',
-          'recreate',
-          'setAcl',
-        ] as const);
-        const data = simulation.tree.get(path)?.data ?? '';
-        if (kind === 'setAcl') await edit.setAcl(path, choices.uniqueAcl());
-        else if (kind === 'recreate') await edit.delete(path).then(() => edit.create(path, data));
-        else await edit[kind](path, choices.value());
+test(
+  'random changes before and after the preview: only selected and untouched znodes are restored',
+  { tags: 'slow' },
+  async () => {
+    const seen = new Set<string>();
+    for (let seed = 1; seed <= pickValueForRegularOrSoakRun({ regular: 40, soak: 1_000 }); seed++) {
+      const choices = new RandomScenarioGenerator(seed);
+      const paths = ['/t/a', '/t/a/a', '/t/a/b', '/t/b', '/t/b/a', '/t/c', '/t/d', '/t/d/a'];
+      const { simulation, edit, review, dump, saved } = await setUp(paths.slice(0, 6));
+      const disturb = async (times: number): Promise<void> => {
+        for (let left = times; left > 0; left--) {
+          const path = choices.pick(paths);
+          const kind = choices.pick([
+            'set',
+            'set',
+            'create',
+            'create',
+            'delete',
+            'delete',
+            'recreate',
+            'setAcl',
+          ] as const);
+          const data = simulation.tree.get(path)?.data ?? '';
+          if (kind === 'setAcl') await edit.setAcl(path, choices.uniqueAcl());
+          else if (kind === 'recreate') await edit.delete(path).then(() => edit.create(path, data));
+          else await edit[kind](path, choices.value());
+        }
+      };
+      await disturb(10);
+      const { rows, apply } = await review();
+      const selected = setDifferencesSelected(
+        rows,
+        new Set(),
+        rows.filter(() => choices.chance(70)),
+        true,
+      );
+      const start = simulation.changes.length;
+      await disturb(choices.pick([0, 1, 3]));
+      const touched = simulation.changes.slice(start).map(({ path }) => path);
+      const before = dump();
+      const { job, isAtomic } = await apply(selected, choices.chance(30) ? NO_MULTI : undefined);
+      const after = dump();
+      const chosen = [...selected].map((path) => toAbsolutePath('/t', path));
+      const isRefused = job.failure?.code === 'NothingWritten';
+      seen.add(`${isAtomic} ${isRefused || job.counts.leave > 0}`);
+      for (const path of paths) {
+        const isRestored = after.get(path) === saved.get(path);
+        const isKept = after.get(path) === before.get(path);
+        const isDisturbed = touched.some((each) => each.startsWith(path) || path.startsWith(each));
+        // A znode that was created and deleted again after the preview is still missing, as the user saw it.
+        const isProtected = !chosen.includes(path) || isRefused || (touched.includes(path) && before.has(path));
+        const isCorrect = isProtected ? isKept : isRestored || (isKept && isDisturbed && !isAtomic);
+        expect(isCorrect, `seed ${seed}: ${path}`).toBe(true);
       }
-    };
-    await disturb(10);
-    const { rows, apply } = await review();
-    const selected = setDifferencesSelected(
-      rows,
-      new Set(),
-      rows.filter(() => choices.chance(70)),
-      true,
-    );
-    const start = simulation.changes.length;
-    await disturb(choices.pick([0, 1, 3]));
-    const touched = simulation.changes.slice(start).map(({ path }) => path);
-    const before = dump();
-    const { job, isAtomic } = await apply(selected, choices.chance(30) ? NO_MULTI : undefined);
-    const after = dump();
-    const chosen = [...selected].map((path) => toAbsolutePath('/t', path));
-    const isRefused = job.failure?.code === 'NothingWritten';
-    seen.add(`${isAtomic} ${isRefused || job.counts.leave > 0}`);
-    for (const path of paths) {
-      const isRestored = after.get(path) === saved.get(path);
-      const isKept = after.get(path) === before.get(path);
-      const isDisturbed = touched.some((each) => each.startsWith(path) || path.startsWith(each));
-      // A znode that was created and deleted again after the preview is still missing, as the user saw it.
-      const isProtected = !chosen.includes(path) || isRefused || (touched.includes(path) && before.has(path));
-      const isCorrect = isProtected ? isKept : isRestored || (isKept && isDisturbed && !isAtomic);
-      expect(isCorrect, `seed ${seed}: ${path}`).toBe(true);
     }
-  }
-  expect(seen.size).toBe(4);
-});
+    expect(seen.size).toBe(4);
+  },
+);

@@ -7,6 +7,7 @@
  *
  * ZOOSCOPE_SEEDS sets the number of runs, and ZOOSCOPE_SEED runs a single seed.
  */
+// @module-tag slow
 
 import { expect, test, vi } from 'vitest';
 import { pickValueForRegularOrSoakRun } from '../support/soak.ts';

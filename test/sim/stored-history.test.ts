@@ -2,6 +2,7 @@
  * Opens the data folder in which 1.0.0-rc.8 has made a change of each kind, and undoes them all, newest first. The
  * servers start from the files that Apache's left. scripts/record-history.mjs has made the recording.
  */
+// @module-tag slow
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';

@@ -1,4 +1,5 @@
 /** Tests that the history says what a change did, and that one set of rules undoes it by every route. */
+// @module-tag slow
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

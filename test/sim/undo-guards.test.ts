@@ -1,4 +1,5 @@
 /** Tests the guards of an undo that depend on the route, with the window's backend and the CLI on two ensembles. */
+// @module-tag slow
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -2,6 +2,7 @@
  * Runs random histories that mix the window, its console, `zooscope sh` and the commands in one data folder, on two
  * ensembles. It uses only the backend's calls and the CLI's entry. The files in undo/mixed state the rules.
  */
+// @module-tag slow
 
 import { afterAll, expect, test } from 'vitest';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../support/process-guard.ts';

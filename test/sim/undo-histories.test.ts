@@ -1,4 +1,5 @@
 /** Runs random histories of jobs and undos through the window's services. Every other one moves between two connections. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import type { HistoryOperation } from '#app/history/contract/history.ts';

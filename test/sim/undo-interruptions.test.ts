@@ -1,4 +1,5 @@
 /** Tests changes and undos that are cancelled, killed or resumed, with the window's backend and the CLI. */
+// @module-tag slow
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { HistoryChange } from '#app/history/core/changes.ts';

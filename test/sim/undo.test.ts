@@ -3,6 +3,7 @@
  * second client write too. UndoInvariantChecker defines the rules that the results must satisfy. ZOOSCOPE_SEEDS sets the number of
  * runs, and ZOOSCOPE_SEED repeats the run with the given seed.
  */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { pickValueForRegularOrSoakRun } from '../support/soak.ts';

@@ -5,6 +5,7 @@
  * fails, and the window closes. The machine sleeps until the next cycle, which expires the sessions.
  * ZOOSCOPE_AWAKE_MINUTES sets the minimum time that the machine stays awake in each cycle.
  */
+// @module-tag slow
 
 import { setMaxListeners } from 'node:events';
 import { expect, test } from 'vitest';

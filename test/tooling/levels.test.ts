@@ -7,7 +7,8 @@ import { expect, test } from 'vitest';
 
 type FileSelector = (file: { path: string; suite?: string }, index?: number) => boolean;
 // The scripts belong to another TypeScript project, so a static import would not compile.
-const { CORE_LEVEL, isInCoreLevel, parseShard } = createRequire(import.meta.url)('../../scripts/testing/levels.ts') as {
+const load = createRequire(import.meta.url);
+const { CORE_LEVEL, isInCoreLevel, parseShard } = load('../../scripts/testing/levels.ts') as {
   CORE_LEVEL: string[];
   isInCoreLevel: FileSelector;
   parseShard: (shard: string) => FileSelector | null;
@@ -48,6 +49,18 @@ test.each([
 test('the core level does not repeat its files in Electron', () => {
   const path = 'test/interop/connections/route-tls.test.ts';
   expect(['interop', 'electron-runtime'].map((suite) => isInCoreLevel({ path, suite }))).toEqual([true, false]);
+});
+
+test('each file is in exactly one suite, apart from the repeats in Electron', { tags: 'slow' }, () => {
+  const { listSuiteFiles, findTestFiles } = load('../../scripts/testing/test-files.mjs') as {
+    listSuiteFiles: () => { suite: string; path: string }[];
+    findTestFiles: () => string[];
+  };
+  const isOnRequest = (path: string): boolean => /\.soak\.|^test\/(products|electron-runtime)\//.test(path);
+
+  const listed = listSuiteFiles().filter(({ suite, path }) => suite !== 'electron-runtime' && !isOnRequest(path));
+
+  expect(listed.map(({ path }) => path).sort()).toEqual(findTestFiles().filter((path) => !isOnRequest(path)));
 });
 
 test('each file is in exactly one shard', () => {

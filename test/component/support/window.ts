@@ -14,6 +14,7 @@ import AppDialogs from '#app/window/view/dialogs/AppDialogs.vue';
 import ToastArea from '#app/window/view/ToastArea.vue';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { formatAcl, parseAcl, type Acl } from '#core/model/acl.ts';
+import { flushAsyncWork } from '../../unit/app/shared/service/fake-clock.ts';
 import { createServiceHarness, type ServiceHarness } from '../../unit/app/shared/service/service-harness.ts';
 import { openHarnessWindow } from '../../unit/app/shared/view/harness-window.ts';
 import '../../unit/app/shared/view/load-features.ts';
@@ -44,6 +45,8 @@ export async function openWindow(
   // A late action of the previous test activates that test's stores again, so the components get theirs explicitly.
   const pinia = getActivePinia()!;
   onTestFinished(await opening);
+  // A test may end as soon as the server has a write. Its save must still find the stores.
+  onTestFinished(flushAsyncWork);
   await Promise.all([useAppStore().start(), useJobsStore().start()]);
   useWorkbenchStore().show(connectionId);
 

@@ -1,4 +1,5 @@
 /** Counts the round trips of jobs at 100 ms. With 128 requests in flight, an export would need about 50. */
+// @module-tag slow
 
 import { expect, test, vi } from 'vitest';
 import type { JobSpec } from '#core/transfer/api.ts';

@@ -1,4 +1,5 @@
 /** Tests an export whose connection is lost, with the real client. Three addresses lead to one simulated server. */
+// @module-tag slow
 
 import { beforeAll, expect, test } from 'vitest';
 import type { ClientOptions, CompletedRequestRecord, ZooKeeper } from '#core/client/api.ts';

@@ -1,4 +1,5 @@
 /** Compares a walk that needs only names with one that reads every stat, with the real client on a simulated link. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { openLiveScanSource, type ScanSource } from '#app/shared/service/znodes/scan-source.ts';

@@ -1,4 +1,5 @@
 /** Tests how path rules read large values and wide parents, with the real client. */
+// @module-tag slow
 
 import { beforeAll, expect, test } from 'vitest';
 import { silentLogger } from '#core/base/logger.ts';

@@ -1,4 +1,5 @@
 /** Tests what bulk reads do after a cancellation, a refusal or a lost server. */
+// @module-tag slow
 
 import { beforeAll, expect, test, vi } from 'vitest';
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';

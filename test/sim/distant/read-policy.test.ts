@@ -1,4 +1,5 @@
 /** Tests the read policy with the real client and scheduler on a simulated link. */
+// @module-tag slow
 
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';

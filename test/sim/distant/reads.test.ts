@@ -1,4 +1,5 @@
 /** Counts the round trips of the scans, with the real client and scheduler on a simulated link. */
+// @module-tag slow
 
 import { beforeAll, expect, test } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';

@@ -1,4 +1,5 @@
 /** Simulates the request scheduler on different links. All times are simulated. */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import type { ZooKeeper } from '#core/client/api.ts';

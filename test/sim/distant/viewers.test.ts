@@ -1,4 +1,5 @@
 /** Tests what viewers can reach, and several windows on one backend, with the real services and a simulated server. */
+// @module-tag slow
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

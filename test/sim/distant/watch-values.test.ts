@@ -1,4 +1,5 @@
 /** Tests when a watch reads a value without asking for its size first. */
+// @module-tag slow
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { STAT_FIRST_MS } from '#app/connections/service/watches/read-scheduler.ts';

@@ -1,4 +1,5 @@
 /** Counts the round trips of bulk writes over a slow link, and interrupts them while a wide window is in flight. */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import type { TransferJob, TransferJobSpec } from '#app/jobs/contract/jobs.ts';

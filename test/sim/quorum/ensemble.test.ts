@@ -2,6 +2,7 @@
  * Simulates whole ensembles and their clients under faults, with many seeds. A failure names its seed.
  * `SIM_SEED=n npm run sim` runs only that seed and prints its trace. `SIM_SEEDS=n` sets the number of seeds.
  */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { pickValueForRegularOrSoakRun } from '../../support/soak.ts';

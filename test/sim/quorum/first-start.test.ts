@@ -3,6 +3,7 @@
  * election just before the others change their votes to a server that started later. The first winner then has no
  * followers. It must give up quickly, instead of waiting for initLimit (20 s with the usual settings).
  */
+// @module-tag slow
 
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { expect, test } from 'vitest';

@@ -2,6 +2,7 @@
  * Tests the simulation itself: it must detect each deliberately injected bug, and report a violation that is typical of
  * that bug.
  */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { isSoakTestRun } from '../../support/soak.ts';

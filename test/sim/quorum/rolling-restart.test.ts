@@ -1,4 +1,5 @@
 /** Tests the rolling restart on simulated servers that allow only `srvr`. */
+// @module-tag slow
 
 import { expect, test, vi } from 'vitest';
 import { UsageError } from '#core/model/errors.ts';

@@ -2,6 +2,7 @@
  * Tests the stop gate over random configurations and faults. The judge is the ensemble itself: after an approved stop,
  * with the faults still in place, it must commit a write.
  */
+// @module-tag slow
 
 import { expect, test, vi } from 'vitest';
 import { randomIntBelow, createSeededRandom, type Random } from '#core/base/random.ts';

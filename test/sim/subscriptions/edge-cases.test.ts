@@ -1,4 +1,5 @@
 /** Edge cases of the subscription mechanism: actions during faults, busy znodes, and changes that no watch reports. */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import { ref } from 'vue';

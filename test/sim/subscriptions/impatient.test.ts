@@ -2,6 +2,7 @@
  * The impatient user of the window model, in simulated time and in all three editors. The browser's model
  * (test/e2e/model/impatient-scenario.ts) has the same oracle, but drives only the Data editor and Save all.
  */
+// @module-tag slow
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { getCurrentAclEntries, useAclStore } from '#app/acl/view/stores/acl.ts';

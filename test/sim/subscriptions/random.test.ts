@@ -2,6 +2,7 @@
  * Compares the stores with the server after random bursts of actions and faults. The actions of a burst do not wait for
  * each other, which reaches races that the test of the real window cannot time. ZOOSCOPE_SEED replays one run.
  */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { ref } from 'vue';

@@ -1,4 +1,5 @@
 /** Tests that detection and reports keep to the budget for automatic reads, and that only a click exceeds it. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { getBackend } from '#app/shared/view/stores/backend.ts';

@@ -1,4 +1,5 @@
 /** Tests how application reports follow the server, with the UI's stores and the backend, in simulated time. */
+// @module-tag slow
 
 import { ref } from 'vue';
 import { describe, expect, test } from 'vitest';
