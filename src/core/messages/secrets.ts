@@ -15,7 +15,8 @@ export const secretMessages = defineMessages('secret', {
   desktopOnly:
     'only the desktop app can read the saved passwords, because other programs cannot access their encryption key',
   systemKeychainFailed: 'cannot access the system keychain: {cause}',
-  desktopKeychainFailed: "cannot access Electron's keychain: {cause}",
+  desktopKeychainFailed:
+    "cannot access Electron's keychain: {cause}. Unlock it, and try again. If it is gone for good, move the folder secrets out of Zooscope's data folder, and enter the passwords again",
   fileFailed: 'cannot access the saved passwords file: {cause}',
   fileBusy: 'cannot save the passwords because other processes keep changing the file. Try again',
   fileUnreadable:

@@ -14,7 +14,8 @@ export const secret: BackendTranslations<typeof secretMessages> = {
     keyringMissing: '未安装可选依赖 @napi-rs/keyring',
     desktopOnly: '已保存的密码只能由桌面应用读取，其他程序无法获取加密密钥',
     systemKeychainFailed: '无法访问系统钥匙串：{cause}',
-    desktopKeychainFailed: '无法访问 Electron 的钥匙串：{cause}',
+    desktopKeychainFailed:
+      '无法访问 Electron 的钥匙串：{cause}。请解锁后重试。如果该钥匙串已永久丢失，请将 secrets 文件夹移出 Zooscope 的数据文件夹，然后重新输入密码',
     fileFailed: '无法访问密码文件：{cause}',
     fileBusy: '其他进程正在反复修改密码文件，无法保存。请重试',
     fileUnreadable: '无法读取已保存的密码：{file} 已损坏。如果不再需要这些密码，请将该文件移到其他位置',
