@@ -45,8 +45,8 @@ const unitOptions = {
   setupFiles: unitSetup,
   unstubEnvs: true,
 };
-/** Simulations run on simulated time, so this limit only ends one that hangs. */
-const simOptions = { ...unitOptions, testTimeout: seconds(3_600), hookTimeout: seconds(3_600) };
+/** Most slow tests run on simulated time, and a variable can raise their seeds, so this limit only ends one that hangs. */
+const SLOW_TIMEOUT_MS = seconds(3_600);
 /** A larger young generation makes these allocation-heavy tests spend less time in garbage collection. */
 const garbageCollectorFlags = ['--max-semi-space-size=64', '--single-threaded-gc'];
 /**
@@ -81,7 +81,7 @@ export default defineConfig({
   test: {
     // The suites inherit this setting, and it would then override the command line.
     ...(process.argv.some((argument) => argument.startsWith('--maxWorkers')) ? {} : { maxWorkers: defaultWorkerCount }),
-    tags: [{ name: 'slow', description: 'A test that a level runs instead of `npm test`.' }],
+    tags: [{ name: 'slow', description: 'A test that a level runs instead of `npm test`.', timeout: SLOW_TIMEOUT_MS }],
     // On a shared server, a module that one suite leaves to Node would also escape the mocks of the others.
     sharedViteServer: false,
     // Each run, and each stage of `npm run test:all`, would otherwise transform the same source files again.
@@ -104,7 +104,7 @@ export default defineConfig({
       reportOnFailure: true,
     },
     projects: [
-      defineSuite('unit', ['test/{unit,contract,tooling}/**/*.test.ts'], {
+      defineSuite('unit', ['test/{unit,contract,tooling,sim}/**/*.test.ts'], {
         ...unitOptions,
         ...sharedProcess,
         exclude: [ISOLATED_FILES],
@@ -117,14 +117,10 @@ export default defineConfig({
         exclude: [ISOLATED_FILES],
       }),
       defineSuite('isolated', [ISOLATED_FILES], {
-        ...simOptions,
+        ...unitOptions,
+        testTimeout: SLOW_TIMEOUT_MS,
         execArgv: garbageCollectorFlags,
         exclude: ['test/interop/**'],
-      }),
-      defineSuite('sim', ['test/sim/**/*.test.ts'], {
-        ...simOptions,
-        ...sharedProcess,
-        exclude: [ISOLATED_FILES],
       }),
       defineSuite('smoke', ['test/smoke/*.test.ts'], { ...unitOptions, ...sharedProcess }),
       defineSuite('interop', ['test/interop/**/*.test.ts'], {

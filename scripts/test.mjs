@@ -12,7 +12,7 @@ import { findSoakFiles, listSuiteFiles } from './testing/test-files.mjs';
 import { addToolsToPath } from './testing/tools.mjs';
 
 /** The tests of these suites that have the tag `slow` belong to the levels, and the others to `npm test`. */
-const SUITES_WITH_SLOW_TESTS = ['unit', 'component', 'sim'];
+const SUITES_WITH_SLOW_TESTS = ['unit', 'component'];
 const ONLY_SLOW_TESTS = '--tags-filter=slow';
 const WITHOUT_SLOW_TESTS = '--tags-filter=!slow';
 
@@ -85,7 +85,7 @@ const build = () => runStage('build', 'npm run --silent build');
 /** Loading the whole UI into a further worker costs more than the component tests that it would take over. */
 const runQuickTests = () =>
   Promise.all([
-    runSuites('unit and smoke', ['unit', 'sim', 'smoke'], {
+    runSuites('unit and smoke', ['unit', 'smoke'], {
       flags: [`--maxWorkers=${Math.min(availableParallelism(), 8)}`, WITHOUT_SLOW_TESTS],
     }),
     runSuites('component', ['component'], { flags: ['--maxWorkers=1', WITHOUT_SLOW_TESTS] }),

@@ -35,17 +35,9 @@ export function listReleaseParts() {
   return [
     definePart('ci/quick', 'quick'),
     definePart('ci/checks', 'checks'),
-    ...[
-      'unit',
-      'component',
-      'isolated',
-      'sim',
-      'interop',
-      'interop-isolated',
-      'electron-runtime',
-      'e2e',
-      'desktop',
-    ].map((suite) => definePart(`ci/${suite}`, 'suite', suite)),
+    ...['unit', 'component', 'isolated', 'interop', 'interop-isolated', 'electron-runtime', 'e2e', 'desktop'].map(
+      (suite) => definePart(`ci/${suite}`, 'suite', suite),
+    ),
     { name: 'node/newest', args: ['scripts/testing/newest-node.mjs', 'quick'] },
     { name: 'node/newest-slow', args: ['scripts/testing/newest-node.mjs', 'suite', 'unit'] },
     { name: 'node/newest-cli', args: ['scripts/testing/newest-node.mjs', 'suite', 'interop', ...NEWEST_NODE_FILES] },

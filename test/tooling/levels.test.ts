@@ -28,7 +28,7 @@ test('every pattern matches a file, so a renamed file cannot drop out of its sui
   const ofSuites = [...config.matchAll(/'(test\/[^']+\.ts)'/g)].map(([, pattern = '']) => pattern);
   const patterns = [...ofSuites, ...CORE_LEVEL.map((pattern) => `test/${pattern}.test.ts`)].flatMap(expandBraces);
 
-  expect(ofSuites).toContain('test/sim/**/*.test.ts');
+  expect(ofSuites).toContain('test/e2e/**/*.test.ts');
   expect(patterns.filter((pattern) => globSync(pattern, { cwd: ROOT }).length === 0)).toEqual([]);
 });
 

@@ -42,7 +42,7 @@ function summarizeRun({ run, flaky = [] }: { run: Run; flaky?: object[] }, faile
 
 describe('retries', () => {
   test('only failed server and browser files are retried', () => {
-    const suites = ['unit', 'isolated', 'sim', 'smoke', 'interop', 'e2e'];
+    const suites = ['unit', 'isolated', 'component', 'smoke', 'interop', 'e2e'];
     const files = suites.map((suite) => createFileResult(suite, { one: 'failed' }, { suite }));
     expect(selectFilesToRetry(createRun(...files, createFileResult('fine', { one: 'passed' })))).toEqual([
       'interop',
