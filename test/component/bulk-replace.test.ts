@@ -1,4 +1,5 @@
 /** Tests Replace with a pattern that takes long to match, and with a result that is invalid. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { parseFilter } from '#core/filter/parse-filter.ts';

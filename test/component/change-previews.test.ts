@@ -1,4 +1,5 @@
 /** The previews of an undo and of a bulk edit, in the table of Compare. */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';

@@ -1,4 +1,5 @@
 /** Tests the names that the connection dialog accepts, and what a change of the environment does. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '#app/connections/contract/connections.ts';

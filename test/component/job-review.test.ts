@@ -1,4 +1,5 @@
 /** Tests what the review of a copy or a move says and asks. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { h } from 'vue';

@@ -1,4 +1,5 @@
 /** Tests what Save all says and refuses before it writes. test/e2e/save-all.test.ts tests it on Apache's server. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { useAclStore } from '#app/acl/view/stores/acl.ts';

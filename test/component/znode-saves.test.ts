@@ -1,4 +1,5 @@
 /** Tests what the znode pane does with a request to save. test/sim/subscriptions/saves.test.ts tests the stores. */
+// @module-tag slow
 
 import { flushPromises } from '@vue/test-utils';
 import { expect, test } from 'vitest';

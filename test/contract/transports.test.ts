@@ -1,4 +1,5 @@
 /** Runs the same tests on every transport between the renderer and the host. */
+// @module-tag slow
 
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { LogLevel } from '../../src/core/base/logger.ts';
@@ -163,7 +164,7 @@ describe.each(TEST_TRANSPORTS)('$name', (kind) => {
     expect(dispatchers.commands).toStrictEqual(['echo']);
   });
 
-  test('matches each of many concurrent calls with its own reply', { tags: 'slow' }, async () => {
+  test('matches each of many concurrent calls with its own reply', async () => {
     const { call } = await openApi();
     const numbers = Array.from({ length: 200 }, (_, i) => i);
     expect(await Promise.all(numbers.map((n) => call('echo', { n })))).toStrictEqual(numbers.map((n) => ({ n })));

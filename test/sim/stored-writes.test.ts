@@ -2,6 +2,7 @@
  * Resumes the jobs and undoes the changes that a release stored, on the server's data of that moment. To record
  * another commit, run this file there with ZOOSCOPE_RECORD_WRITES=FILE.
  */
+// @module-tag slow
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';

@@ -1,4 +1,5 @@
 /** Tests cases of undo that the randomized undo test does not generate, on the same simulated server. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../src/core/base/utf8.ts';

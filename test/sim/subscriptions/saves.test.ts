@@ -1,4 +1,5 @@
 /** Tests saves that the user does not wait for, with the real stores, backend and client. */
+// @module-tag slow
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { useAclStore } from '#app/acl/view/stores/acl.ts';

@@ -1,4 +1,5 @@
 /** Tests the `zooscope` launcher in a temporary checkout, with a stub builder and a stub command. */
+// @module-tag slow
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -64,23 +65,19 @@ const countBuilds = (): number =>
   existsSync(join(root, 'builds.txt')) ? readFileSync(join(root, 'builds.txt'), 'utf8').split('\n').length - 1 : 0;
 const touchLater = (file: string): void => utimesSync(join(root, file), new Date(), new Date(Date.now() + 10_000));
 
-test(
-  'the launcher builds a missing app with one line of output, then runs the command from any directory',
-  { tags: 'slow' },
-  () => {
-    const first = run({}, dirname(root));
-    expect(first).toMatchObject({
-      status: 5,
-      stdout: 'ran a -b\n',
-      stderr: 'zooscope: building the app, which takes a few seconds\n',
-    });
-    expect(countBuilds()).toBe(1);
-    expect(run()).toMatchObject({ status: 5, stdout: 'ran a -b\n', stderr: '' });
-    expect(countBuilds()).toBe(1);
-  },
-);
+test('the launcher builds a missing app with one line of output, then runs the command from any directory', () => {
+  const first = run({}, dirname(root));
+  expect(first).toMatchObject({
+    status: 5,
+    stdout: 'ran a -b\n',
+    stderr: 'zooscope: building the app, which takes a few seconds\n',
+  });
+  expect(countBuilds()).toBe(1);
+  expect(run()).toMatchObject({ status: 5, stdout: 'ran a -b\n', stderr: '' });
+  expect(countBuilds()).toBe(1);
+});
 
-test('the launcher skips the rebuild only in the checkout that ZOOSCOPE_BUILT_CHECKOUT names', { tags: 'slow' }, () => {
+test('the launcher skips the rebuild only in the checkout that ZOOSCOPE_BUILT_CHECKOUT names', () => {
   run();
   touchLater('src/hosts/x.ts');
   run({ ZOOSCOPE_BUILT_CHECKOUT: join(realpathSync(root), sep) });
@@ -91,7 +88,6 @@ test('the launcher skips the rebuild only in the checkout that ZOOSCOPE_BUILT_CH
 
 test.each(['src/hosts/x.ts', 'package.json', 'electron.vite.config.ts'])(
   'the launcher rebuilds when %s is newer',
-  { tags: 'slow' },
   (file) => {
     run();
     touchLater(file);
@@ -100,14 +96,14 @@ test.each(['src/hosts/x.ts', 'package.json', 'electron.vite.config.ts'])(
   },
 );
 
-test('the launcher rebuilds when a build output is missing', { tags: 'slow' }, () => {
+test('the launcher rebuilds when a build output is missing', () => {
   run();
   rmSync(join(root, 'out', 'preload', 'preload.cjs'));
   run();
   expect(countBuilds()).toBe(2);
 });
 
-test("the launcher shows the builder's output when the build fails", { tags: 'slow' }, () => {
+test("the launcher shows the builder's output when the build fails", () => {
   const { status, stdout, stderr } = run({ BUILD_FAILS: '1' });
   expect(status).toBe(1);
   expect(stdout).toBe('');
@@ -123,7 +119,7 @@ test('the launcher suggests npm ci when the packages are not installed', () => {
   expect(stderr).toMatch(/^zooscope: .*`npm ci`.*\n$/);
 });
 
-test('concurrent launches build only once', { tags: 'slow' }, async () => {
+test('concurrent launches build only once', async () => {
   const children = Array.from({ length: 3 }, () => {
     const child = spawn(process.execPath, [join(root, 'bin', 'zooscope.js')], {
       env: { ...process.env, BUILD_MS: '300' },

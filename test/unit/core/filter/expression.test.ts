@@ -1,4 +1,5 @@
 /** Compares matching in steps with the results of re2js, whose internals it uses. */
+// @module-tag slow
 
 import { RE2JS } from 're2js';
 import { expect, test } from 'vitest';
@@ -46,7 +47,7 @@ function expectLibraryResults(source: string, text: string): void {
 
 const countSteps = (steps: TimeSlicedTask<unknown>): number => [...steps].length;
 
-test('random patterns give the results and groups of the library', { tags: 'slow' }, () => {
+test('random patterns give the results and groups of the library', () => {
   for (let round = 0; round < 1_000; round++)
     expectLibraryResults(createSource(randomIntBelow(random, 4)), createText(randomIntBelow(random, 12)));
 });
@@ -57,13 +58,9 @@ test.each([
   ['(?s).*end', `${'line\n'.repeat(10_000)}end`],
 ])('%s gives the results of the library across many steps', expectLibraryResults);
 
-test.each(['', 'c'])(
-  'a pattern whose automaton needs too much memory gives the same results (ending "%s")',
-  { tags: 'slow' },
-  (end) => {
-    expectLibraryResults('[ab]*a[ab]{20}(c|d)', `c${createText(70_000, ['a', 'b'])}${'a'.repeat(21)}${end}`);
-  },
-);
+test.each(['', 'c'])('a pattern whose automaton needs too much memory gives the same results (ending "%s")', (end) => {
+  expectLibraryResults('[ab]*a[ab]{20}(c|d)', `c${createText(70_000, ['a', 'b'])}${'a'.repeat(21)}${end}`);
+});
 
 test('the number of steps grows with the text and the pattern, and a short text needs almost none', () => {
   const count = (source: string, length: number): number =>

@@ -1,4 +1,5 @@
 /** Tests the filtered deletion that deletes each match whole, or none of it. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '#core/model/acl.ts';

@@ -1,4 +1,5 @@
 /** Tests user control of a running job (pause, cancel, rate limit), and the failures that end a job early. */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';
@@ -195,7 +196,7 @@ describe('a running job', () => {
 });
 
 describe('a job that ends early', () => {
-  test('stops when the disk is full, and resumes when there is space', { tags: 'slow' }, async () => {
+  test('stops when the disk is full, and resumes when there is space', async () => {
     const ensemble = createFakeEnsembleWithRandomTree(33, 2_000);
     const work = (to: MemoryExportFile) =>
       ({ kind: 'export', from: createLiveEnsembleSubtreeRef(connectAsAlice(ensemble), '/src'), to }) as const;
@@ -282,7 +283,7 @@ describe('a job that ends early', () => {
     expect(late).toEqual([]);
   });
 
-  test('stops when the credentials are rejected midway, and resumes with valid ones', { tags: 'slow' }, async () => {
+  test('stops when the credentials are rejected midway, and resumes with valid ones', async () => {
     const ensemble = createFakeEnsembleWithRandomTree(37, 1_500);
     let refuses = false;
     const source = connectAsAlice(ensemble);

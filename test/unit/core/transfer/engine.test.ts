@@ -1,4 +1,5 @@
 /** Runs jobs on an in-memory ensemble, and checks their effects and their reports. */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import { decodeUtf8 } from '#core/base/utf8.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '#core/base/random.ts';
@@ -214,7 +216,7 @@ describe('a damaged export is rejected', () => {
 
   const step = pickValueForRegularOrSoakRun({ regular: 5, soak: 1 });
 
-  test('when it is truncated at any byte', { tags: 'slow' }, async () => {
+  test('when it is truncated at any byte', async () => {
     // The loop stops before the last byte. A file without its final line ending is still valid, because editors may
     // remove that ending.
     for (let length = 0; length < bytes.length - 1; length += step) {
@@ -390,7 +392,7 @@ describe('a damaged export is rejected', () => {
     await expect(check(lines.join(''))).rejects.toStrictEqual(badExportAt(line, reason));
   });
 
-  test('when a line exceeds the length limit', { tags: 'slow' }, async () => {
+  test('when a line exceeds the length limit', async () => {
     const endless = createInMemoryExportInput(new Uint8Array(80 * 1024 * 1024).fill(0x20), 1024 * 1024);
     await expect(validateExport(endless, tools)).rejects.toStrictEqual(
       badExportAt(1, /the line exceeds the limit of 67108864 bytes/),

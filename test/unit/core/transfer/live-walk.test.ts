@@ -1,4 +1,5 @@
 /** Tests the traversal of a live subtree: its order, resuming in the middle, and the limits on read-ahead. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
@@ -44,7 +45,7 @@ test.each([1, 2, 3, 4])('visits every znode once, in the canonical order (seed %
   expect(found).toEqual([...ensemble.dump('/src').keys()].sort(compareInTraversalOrder));
 });
 
-test('resumes after any path, even one that no longer exists', { tags: 'slow' }, async () => {
+test('resumes after any path, even one that no longer exists', async () => {
   const ensemble = createFakeEnsembleWithRandomTree(5, 120);
   const all = [...ensemble.dump('/src').keys()].sort(compareInTraversalOrder);
   for (const after of [...all, ...all.map((path) => `${path === '' ? '' : `${path}/`}a9`), 'zzz', '!']) {
@@ -68,17 +69,13 @@ function createStaircase(levels: number, width: number, dataLength: number): Fak
   return ensemble;
 }
 
-test(
-  'visits every znode of many wide levels, although distant read-ahead is discarded and read again',
-  { tags: 'slow' },
-  async () => {
-    const ensemble = createStaircase(40, 200, 10);
-    const found = pathsOf(await readEntries(await createWalk(ensemble)));
-    expect(found).toEqual([...ensemble.dump('/src').keys()].sort(compareInTraversalOrder));
-    expect(ensemble.requests.get('getACL')).toBeGreaterThan(found.length);
-    expect(ensemble.requests.get('getACL')).toBeLessThan(found.length * 3);
-  },
-);
+test('visits every znode of many wide levels, although distant read-ahead is discarded and read again', async () => {
+  const ensemble = createStaircase(40, 200, 10);
+  const found = pathsOf(await readEntries(await createWalk(ensemble)));
+  expect(found).toEqual([...ensemble.dump('/src').keys()].sort(compareInTraversalOrder));
+  expect(ensemble.requests.get('getACL')).toBeGreaterThan(found.length);
+  expect(ensemble.requests.get('getACL')).toBeLessThan(found.length * 3);
+});
 
 test('loses no selected znode when distant read-ahead is discarded', async () => {
   const ensemble = createStaircase(40, 200, 10);
@@ -124,7 +121,7 @@ test.each([[true], [false]])(
   },
 );
 
-test('limits the bytes of read-ahead, even across many levels', { tags: 'slow' }, async () => {
+test('limits the bytes of read-ahead, even across many levels', async () => {
   const length = 100_000;
   const ensemble = createStaircase(4, 400, length);
   const walk = await createWalk(ensemble);
@@ -214,7 +211,7 @@ test('fails once when the ensemble becomes unreachable, however many requests ar
   });
 });
 
-test('falls back to single reads if batches make the server close the connection', { tags: 'slow' }, async () => {
+test('falls back to single reads if batches make the server close the connection', async () => {
   const ensemble = createFakeEnsembleWithRandomTree(10, 60);
   ensemble.fault = (operation) => (operation === 'multiRead' ? 'cut' : null);
   const found = pathsOf(await readEntries(await createWalk(ensemble)));

@@ -1,4 +1,5 @@
 /** Tests which sequence counters a move keeps by default, on an in-memory ensemble. */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';

@@ -1,4 +1,5 @@
 /** Tests what a move may delete if other clients write meanwhile, and after it is resumed. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';

@@ -1,4 +1,5 @@
 /** Tests that a job which skips the identical znodes of its plan has the same effect and result as a full pass. */
+// @module-tag slow
 
 import { Readable } from 'node:stream';
 import { describe, expect, test, vi } from 'vitest';
@@ -108,7 +109,7 @@ describe('over a tree with one difference', () => {
     ]);
   });
 
-  test('the lookup of the target does a fixed amount of work for each znode', { tags: 'slow' }, async () => {
+  test('the lookup of the target does a fixed amount of work for each znode', async () => {
     const spec = await toImport(createTopics(300).spec);
     const hasRoom = vi.spyOn(Object.getPrototypeOf(FakeScheduler.prototype) as FakeScheduler, 'hasRoom', 'get');
     const { end } = await runTransferJob(spec, { dryRun: true });
@@ -118,7 +119,7 @@ describe('over a tree with one difference', () => {
   });
 });
 
-test.each([1, 2, 3, 4, 6, 9])('the result is that of a full pass (seed %i)', { tags: 'slow' }, async (seed) => {
+test.each([1, 2, 3, 4, 6, 9])('the result is that of a full pass (seed %i)', async (seed) => {
   const run = async (isFullPass: boolean) => {
     const { from, to, spec } = createSides((each) => addRandomTree(each, createSeededRandom(seed), '/a', 300));
     const random = createSeededRandom(seed);
@@ -188,7 +189,7 @@ describe('after the plan', () => {
   });
 });
 
-test('a job that is resumed from a checkpoint counts every znode once', { tags: 'slow' }, async () => {
+test('a job that is resumed from a checkpoint counts every znode once', async () => {
   const { from, to, spec } = createTopics(300);
   const changed = [...to.nodes.keys()].filter((path) => /[01]\/state$/.test(path));
   for (const path of changed) to.set(path, null);

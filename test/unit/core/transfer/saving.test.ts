@@ -1,4 +1,5 @@
 /** Tests that a job saves whatever it destroys, that it asks before it reads many large values, and what an undo restores. */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import { OPEN_ACL, type Acl } from '#core/model/acl.ts';
@@ -69,7 +70,7 @@ describe.each(KINDS)('the archive of %s', (kind) => {
   test.each([
     ['12,000 znodes', 12_000, 'old'],
     ['165 values of 100 kB', 165, 'x'.repeat(100_000)],
-  ])('restores all of %s', { tags: 'slow' }, async (_title, count, data) => {
+  ])('restores all of %s', async (_title, count, data) => {
     const ensemble = createTree(numbered(count), data);
     const before = ensemble.dump('/t');
     const file = new MemoryExportFile();
@@ -81,26 +82,22 @@ describe.each(KINDS)('the archive of %s', (kind) => {
     expect(ensemble.dump('/t')).toEqual(before);
   });
 
-  test.each([0, 3])(
-    'stops its job if it fails after %i writes, and a resumed job completes it',
-    { tags: 'slow' },
-    async (writesLeft) => {
-      const ensemble = createTree(numbered(9_000));
-      const before = ensemble.dump('/t');
-      const deps = { ...NO_JOURNAL, log: new MemoryAppendLog() };
-      const file = Object.assign(new FailingFile(), { writesLeft });
+  test.each([0, 3])('stops its job if it fails after %i writes, and a resumed job completes it', async (writesLeft) => {
+    const ensemble = createTree(numbered(9_000));
+    const before = ensemble.dump('/t');
+    const deps = { ...NO_JOURNAL, log: new MemoryAppendLog() };
+    const file = Object.assign(new FailingFile(), { writesLeft });
 
-      const stopped = await runTransferJob(createSpec(kind, ensemble, file), {}, deps);
-      expect(stopped.end).toMatchObject({ state: 'stopped', resumable: true, failure: { code: 'FileFailed' } });
+    const stopped = await runTransferJob(createSpec(kind, ensemble, file), {}, deps);
+    expect(stopped.end).toMatchObject({ state: 'stopped', resumable: true, failure: { code: 'FileFailed' } });
 
-      const resumed = new MemoryExportFile(file.bytes);
-      const { end } = await runTransferJob(createSpec(kind, ensemble, resumed), ASKS, deps);
-      expect([end.state, ensemble.dump('/t').size < 2]).toEqual(['done', true]);
+    const resumed = new MemoryExportFile(file.bytes);
+    const { end } = await runTransferJob(createSpec(kind, ensemble, resumed), ASKS, deps);
+    expect([end.state, ensemble.dump('/t').size < 2]).toEqual(['done', true]);
 
-      await undo(kind, ensemble, resumed);
-      expect(ensemble.dump('/t')).toEqual(before);
-    },
-  );
+    await undo(kind, ensemble, resumed);
+    expect(ensemble.dump('/t')).toEqual(before);
+  });
 });
 
 describe.each([
@@ -227,7 +224,7 @@ describe.each([
     ['up to 4 MB', 10, 400_000, ASKS, 10, 2],
     ['of up to 64 KiB each', 70, 65_536, ASKS, 0, 0],
     ['above 4 MB, on request', 15, 300_000, {}, 15, 3],
-  ])('are saved %s, 1 MiB at a time', { tags: 'slow' }, async (_title, count, bytes, options, reads, mostInFlight) => {
+  ])('are saved %s, 1 MiB at a time', async (_title, count, bytes, options, reads, mostInFlight) => {
     const ensemble = createLargeTree(count, bytes, 300);
     const before = ensemble.dump('/t');
     const file = new MemoryExportFile();
@@ -307,20 +304,16 @@ describe.each(['marked', 'unmarked'])('the undo of a filtered deletion with %s a
   test.each([
     ['unchanged', { create: 3, change: 0, same: 0, leave: 1 }],
     ['overwrite', { create: 3, change: 1, same: 0, leave: 0 }],
-  ] as const)(
-    'with the policy %s counts and writes only the deleted znodes',
-    { tags: 'slow' },
-    async (policy, counts) => {
-      const { ensemble, file, client } = await deleteMatches();
-      for (const path of ['/t', '/t/emptied']) await client.setData(path, Buffer.from('later'), -1);
-      for (const path of ['/t/p/keep', '/t/p']) await client.delete(path, -1);
-      for (const path of ['/t/p', '/t/n3']) ensemble.put(path, 'later', OPEN_ACL);
-      const later = ensemble.dump('/t');
-      expect((await undoMatches(ensemble, file, policy)).end.progress.counts).toMatchObject(counts);
-      const changed = [...later].filter(([path, text]) => ensemble.dump('/t').get(path) !== text).map(([path]) => path);
-      expect(changed).toEqual(policy === 'overwrite' ? ['n3'] : []);
-    },
-  );
+  ] as const)('with the policy %s counts and writes only the deleted znodes', async (policy, counts) => {
+    const { ensemble, file, client } = await deleteMatches();
+    for (const path of ['/t', '/t/emptied']) await client.setData(path, Buffer.from('later'), -1);
+    for (const path of ['/t/p/keep', '/t/p']) await client.delete(path, -1);
+    for (const path of ['/t/p', '/t/n3']) ensemble.put(path, 'later', OPEN_ACL);
+    const later = ensemble.dump('/t');
+    expect((await undoMatches(ensemble, file, policy)).end.progress.counts).toMatchObject(counts);
+    const changed = [...later].filter(([path, text]) => ensemble.dump('/t').get(path) !== text).map(([path]) => path);
+    expect(changed).toEqual(policy === 'overwrite' ? ['n3'] : []);
+  });
 
   test("does not warn about an ancestor's sequence counter", async () => {
     const { ensemble, file } = await deleteMatches();

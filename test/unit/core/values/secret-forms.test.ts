@@ -1,4 +1,5 @@
 /** Plants each form of a secret in each syntax and layout, and checks every surface that must hide it. */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import { AccessReportBuilder } from '#app/acl/core/access-report-builder.ts';

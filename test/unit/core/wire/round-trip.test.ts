@@ -1,4 +1,5 @@
 /** Tests that records with random values decode to what was encoded. */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom, type Random } from '#core/base/random.ts';

@@ -2,6 +2,7 @@
  * Tests the download of Electron, with the real installer of the `electron` package and a mirror on the loopback
  * address.
  */
+// @module-tag slow
 
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
@@ -74,7 +75,7 @@ test('installs Electron from the mirror', async () => {
   expect(lines.join('\n')).not.toContain('failed');
 });
 
-test('prints the progress while data arrives, and reports a wrong checksum', { tags: 'slow' }, async () => {
+test('prints the progress while data arrives, and reports a wrong checksum', async () => {
   let finish = (): void => undefined;
   await download(
     (_request, response) => {
@@ -100,21 +101,17 @@ test.each<[string, RequestListener, Partial<ElectronDownloadLimits>, RegExp]>([
   expect(lines.slice(-2)).toEqual([expect.stringMatching(reason), 'check ELECTRON_MIRROR (see docs/install.md)']);
 });
 
-test(
-  'downloads through the proxy in the environment, and names the variable if that fails',
-  { tags: 'slow' },
-  async () => {
-    const tunnels: string[] = [];
-    const proxy = createServer().on('connect', ({ url = '' }, socket) => {
-      tunnels.push(url);
-      socket.end('HTTP/1.1 403 Forbidden\r\n\r\n');
-    });
-    await once(proxy.listen(0, '127.0.0.1'), 'listening');
-    onTestFinished(() => void proxy.close());
-    vi.stubEnv('HTTPS_PROXY', `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`);
-    await download(() => undefined, {}, undefined, 'https');
-    expect(tunnels).toEqual([`127.0.0.1:${(mirror.address() as AddressInfo).port}`]);
-    expect(lines[0]).toMatch(/, using HTTPS_PROXY$/i);
-    expect(lines.at(-2)).toMatch(/^check HTTPS_PROXY/i);
-  },
-);
+test('downloads through the proxy in the environment, and names the variable if that fails', async () => {
+  const tunnels: string[] = [];
+  const proxy = createServer().on('connect', ({ url = '' }, socket) => {
+    tunnels.push(url);
+    socket.end('HTTP/1.1 403 Forbidden\r\n\r\n');
+  });
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void proxy.close());
+  vi.stubEnv('HTTPS_PROXY', `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`);
+  await download(() => undefined, {}, undefined, 'https');
+  expect(tunnels).toEqual([`127.0.0.1:${(mirror.address() as AddressInfo).port}`]);
+  expect(lines[0]).toMatch(/, using HTTPS_PROXY$/i);
+  expect(lines.at(-2)).toMatch(/^check HTTPS_PROXY/i);
+});

@@ -1,4 +1,5 @@
 /** Tests the web host's access control and the headers of its responses. */
+// @module-tag slow
 
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -382,7 +383,7 @@ describe('the WebSocket endpoint', () => {
     ['half a value', Buffer.from([0x92, 0x01]), 1008],
     ['nesting without end', Buffer.alloc(10_000, 0x91), 1008],
     ['more than a view may send', Buffer.alloc(MAX_RENDERER_FRAME_BYTES + 1), 1009],
-  ])('closes a socket that sends %s, and keeps the others open', { tags: 'slow' }, async (_what, data, code) => {
+  ])('closes a socket that sends %s, and keeps the others open', async (_what, data, code) => {
     const bad = await openSocket();
     const good = await openSocket();
     const closed = waitForCloseCode(bad);
@@ -424,7 +425,7 @@ describe('the WebSocket endpoint', () => {
     });
     afterEach(() => client.terminate());
 
-    test('reads no further calls until the replies are consumed', { tags: 'slow' }, async () => {
+    test('reads no further calls until the replies are consumed', async () => {
       let received = 0;
       client.on('message', (data: Buffer) => {
         received += data.length;
@@ -446,7 +447,7 @@ describe('the WebSocket endpoint', () => {
       await vi.waitFor(() => expect(received).toBeGreaterThan(6 * MEGA), { timeout: 15_000 });
     });
 
-    test('closes the socket when unread events pile up', { tags: 'slow' }, async () => {
+    test('closes the socket when unread events pile up', async () => {
       const closed = waitForCloseCode(client);
       client.send(callFrame(1));
       await vi.waitFor(() => expect(slowBackend.commands).toHaveLength(1));

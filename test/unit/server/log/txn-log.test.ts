@@ -1,4 +1,5 @@
 /** Tests TxnLog: file format, group commit, rolling, preallocation, disk failures and power failures. */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import { encodeLogEntry, parseInMemoryLog } from '#server/log/log-format.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from 'vitest';
 import { JuteReader } from '#core/wire/jute/jute-reader.ts';
 import { MultiResponse } from '#core/wire/operations/multi.ts';

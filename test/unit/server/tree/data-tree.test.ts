@@ -2,6 +2,7 @@
  * Tests DataTree against a reference implementation on thousands of random transactions. Further tests check individual
  * behaviours.
  */
+// @module-tag slow
 
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '#core/base/random.ts';
@@ -261,7 +262,7 @@ describe('DataTree memory handling', () => {
     expect(tree.node('/a')?.data?.every((byte) => byte === 2)).toBe(true);
   });
 
-  test('reuses the memory of deleted znodes', { tags: 'slow' }, () => {
+  test('reuses the memory of deleted znodes', () => {
     const tree = createTree();
     const round = (): void => {
       for (let i = 0; i < 3000; i++) tree.apply(txn(create(`/n${i}`, { data: new Uint8Array(i % 1500) })));

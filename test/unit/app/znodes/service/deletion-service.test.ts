@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { describe, expect, test } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '#core/model/acl.ts';
 import { deriveCapabilities } from '#core/model/capabilities.ts';
@@ -357,7 +359,7 @@ describe('a large deletion', () => {
     expect((await listJournaled(h)).filter(({ obstacle }) => obstacle === 'aclMasked')).toEqual([]);
   });
 
-  test('takes one read and one write per batch, and saves every znode for undo', { tags: 'slow' }, async () => {
+  test('takes one read and one write per batch, and saves every znode for undo', async () => {
     const { h, countJournaled, remove } = await previewLargeSubtree();
     const requests: string[] = [];
     h.ensemble.before = (operation) => void requests.push(operation);

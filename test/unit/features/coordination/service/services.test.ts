@@ -2,6 +2,7 @@
  * Tests the Services view on znode trees recorded from Dubbo and Spring Cloud. The view must agree with the behaviour
  * of the real clients, and with the Dubbo lens.
  */
+// @module-tag slow
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 /** Tests the default alert rules on simulated servers: which alerts fire, when, and with which text. */
+// @module-tag slow
 
 import { expect, test } from 'vitest';
 import { MS_PER_HOUR, MS_PER_MINUTE } from '#core/base/units.ts';
@@ -108,7 +109,7 @@ test('a growing znode fires an alert, but a single large write does not', async 
   expect(await reported(60)).toEqual(['5 firing: A write or response has reached 85% of jute.maxbuffer']);
 });
 
-test('a day with a rolling restart, snapshots and a nightly batch fires no alert', { tags: 'slow' }, async () => {
+test('a day with a rolling restart, snapshots and a nightly batch fires no alert', async () => {
   const { servers, reported, set } = await createMonitoredEnsemble(5);
   const lines: string[] = [];
   const runWithLoad = async (seconds: number, changes: object): Promise<void> => {

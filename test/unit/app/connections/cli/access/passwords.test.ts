@@ -103,57 +103,50 @@ test('the user is prompted once for both sides, and without a terminal the error
   ).rejects.toThrow('the password of ann is required. Set ZOOSCOPE_SASL_PASSWORD, or set ZOOSCOPE_SASL_PASSWORD_FILE');
 });
 
-test(
-  'without a terminal, one error lists all missing passwords, for typed and saved connections',
-  { tags: 'slow' },
-  async () => {
-    const [ca, cert] = ['trust-pkcs12.jks', 'keys-java8.p12'].map((name) =>
-      join(import.meta.dirname, '../../../../../vectors/key-files', name),
-    ) as [string, string];
-    const access = {
-      ...PROFILE_DEFAULTS.access,
-      tls: { trustFile: ca, certificateFile: cert, keyFile: null, accepted: [] },
-      ssh: { destination: 'bastion', port: null },
-    };
-    const profile = {
-      ...PROFILE_DEFAULTS,
-      id: 'p',
-      name: 'orders',
-      connectString: 'zk:2181',
-      access,
-      auth: [],
-      keptSecrets: ['trustFile'],
-      labId: null,
-      lastOpenedMs: null,
-    };
-    const createDeps = (env: Record<string, string>) => ({
-      openStore: () => ({
-        load: () => Promise.resolve({ kind: 'document' as const, value: { schema: 3, profiles: [profile] } }),
-      }),
-      secrets: createMemorySecretStore(),
-      passwords: createPasswordProviders(env, nonInteractiveTerminal)('FROM'),
-      hasAuth: false,
-      env,
-      terminal: nonInteractiveTerminal,
-    });
-    const typed = { connection: null, tls: true, ca, cert, key: null, sasl: 'ann', ssh: null };
-    await expect(resolveEnsembleAccess(typed, 'zk:2181', createDeps({}))).rejects.toThrow(
-      /^3 passwords .*SASL_PASSWORD to .* ann; ZOOSCOPE_CA_PASSWORD to .*\.jks; ZOOSCOPE_CERT_PASSWORD to .*\.p12/,
-    );
-    await expect(resolveEnsembleAccess(typed, 'zk:2181', createDeps({ ZOOSCOPE_SASL_PASSWORD: 'x' }))).rejects.toThrow(
-      /^2 passwords are required\. Set ZOOSCOPE_CA_PASSWORD/,
-    );
-    await expect(resolveEnsembleAccess({ connection: 'orders' }, '', createDeps({}))).rejects.toThrow(
-      /^2 passwords .*ZOOSCOPE_CA_PASSWORD to .*'orders'; ZOOSCOPE_CERT_PASSWORD to /,
-    );
-    // A backup of files uses only the connection's route, and a service could not ask for the other passwords.
-    const { route } = await resolveEnsembleAccess({ connection: 'orders' }, '', {
-      ...createDeps({}),
-      isRouteOnly: true,
-    });
-    expect(route).toMatchObject({ access: { tls: null, ssh: { destination: 'bastion' } }, secrets: {} });
-  },
-);
+test('without a terminal, one error lists all missing passwords, for typed and saved connections', async () => {
+  const [ca, cert] = ['trust-pkcs12.jks', 'keys-java8.p12'].map((name) =>
+    join(import.meta.dirname, '../../../../../vectors/key-files', name),
+  ) as [string, string];
+  const access = {
+    ...PROFILE_DEFAULTS.access,
+    tls: { trustFile: ca, certificateFile: cert, keyFile: null, accepted: [] },
+    ssh: { destination: 'bastion', port: null },
+  };
+  const profile = {
+    ...PROFILE_DEFAULTS,
+    id: 'p',
+    name: 'orders',
+    connectString: 'zk:2181',
+    access,
+    auth: [],
+    keptSecrets: ['trustFile'],
+    labId: null,
+    lastOpenedMs: null,
+  };
+  const createDeps = (env: Record<string, string>) => ({
+    openStore: () => ({
+      load: () => Promise.resolve({ kind: 'document' as const, value: { schema: 3, profiles: [profile] } }),
+    }),
+    secrets: createMemorySecretStore(),
+    passwords: createPasswordProviders(env, nonInteractiveTerminal)('FROM'),
+    hasAuth: false,
+    env,
+    terminal: nonInteractiveTerminal,
+  });
+  const typed = { connection: null, tls: true, ca, cert, key: null, sasl: 'ann', ssh: null };
+  await expect(resolveEnsembleAccess(typed, 'zk:2181', createDeps({}))).rejects.toThrow(
+    /^3 passwords .*SASL_PASSWORD to .* ann; ZOOSCOPE_CA_PASSWORD to .*\.jks; ZOOSCOPE_CERT_PASSWORD to .*\.p12/,
+  );
+  await expect(resolveEnsembleAccess(typed, 'zk:2181', createDeps({ ZOOSCOPE_SASL_PASSWORD: 'x' }))).rejects.toThrow(
+    /^2 passwords are required\. Set ZOOSCOPE_CA_PASSWORD/,
+  );
+  await expect(resolveEnsembleAccess({ connection: 'orders' }, '', createDeps({}))).rejects.toThrow(
+    /^2 passwords .*ZOOSCOPE_CA_PASSWORD to .*'orders'; ZOOSCOPE_CERT_PASSWORD to /,
+  );
+  // A backup of files uses only the connection's route, and a service could not ask for the other passwords.
+  const { route } = await resolveEnsembleAccess({ connection: 'orders' }, '', { ...createDeps({}), isRouteOnly: true });
+  expect(route).toMatchObject({ access: { tls: null, ssh: { destination: 'bastion' } }, secrets: {} });
+});
 
 test('passwords are removed from the environment that child processes inherit', () => {
   const env: NodeJS.ProcessEnv = {
