@@ -156,7 +156,7 @@ export const AREAS = {
   },
   'job-deletion': {
     guards: {
-      'core/transfer/jobs/move.ts': ['runMoveJob', 'verifyCopy', 'wasCopied', 'createRemovalStrategy'],
+      'core/transfer/jobs/move.ts': ['runMoveJob', 'verifyCopy', 'wasCopied', 'keepChangedSources'],
       'core/transfer/cleanup/match-filter.ts': ['matches', 'hasChanged'],
       'core/transfer/cleanup/newest-children.ts': ['findKeepingOrder', 'isWholeSubtreeMatched'],
       'core/transfer/same-ensemble.ts': ['mayBeSameEnsemble', 'haveLastingDifference', 'areDifferentZnodes'],

@@ -12,10 +12,11 @@ import { isInRelativeSubtree, splitRelativePath, toAbsolutePath } from '../model
 import { findIncompleteParents } from './omitted-znodes.ts';
 import type { WriteOptions } from './options.ts';
 import { isSameWithoutCr } from './record.ts';
-import { asNodeRecord, isSkippedEntry, type ExportFileMetadata, type ValidatedExportFile } from './source.ts';
+import { asNodeRecord, type ExportFileMetadata, type ValidatedExportFile } from './source.ts';
 import { formatZkuiLine } from './third-party/zkui-line.ts';
 import { createDecision } from './write/decide.ts';
-import { skipZnode, type NodeWriteStrategy } from './write/strategy.ts';
+import { hasReview, type RuleContext } from './write/rule-context.ts';
+import { isReported, skipZnode, toStep, type WriteRule } from './write/step.ts';
 
 export interface ImportPlacement extends WriteOptions {
   /** The imported subtree, relative to the file's root. */
@@ -104,40 +105,53 @@ async function validateThirdPartyRoot(file: ValidatedExportFile, placement: Impo
 }
 
 /** Keeps the data of a znode whose folder has no data file. A review lets the user choose to erase it. */
-export function guardUnstatedData(strategy: NodeWriteStrategy, isReviewed: boolean): NodeWriteStrategy {
-  return {
-    ...strategy,
-    choose(path, a, b, isOwnChange) {
-      const choice = strategy.choose(path, a, b, isOwnChange);
-      if (choice === null || choice.decision.blocks || !asNodeRecord(a)?.lacksData || !asNodeRecord(b)?.data?.length)
-        return choice;
-      if (!isReviewed) return { ...choice, decision: { ...createDecision('same'), warnings: ['dataNotCompared'] } };
-      return choice.decision.action === 'change'
-        ? { ...choice, decision: { ...choice.decision, warnings: ['erasesData'] } }
-        : choice;
-    },
+export function guardUnstatedData(context: RuleContext): WriteRule | undefined {
+  const isReviewed = hasReview(context);
+  if (context.opened.file?.metadata.format !== 'dir' || (context.removeExtra && !isReviewed)) return undefined;
+
+  return (step) => {
+    const erases = asNodeRecord(step.source)?.lacksData && asNodeRecord(step.target)?.data?.length;
+    if (!erases || !isReported(step) || step.blocks) return step;
+
+    if (!isReviewed) return toStep(step, { ...createDecision('same'), warnings: ['dataNotCompared'] }, step.want);
+    return step.action === 'change' ? { ...step, warnings: ['erasesData'] } : step;
   };
 }
 
-/** Makes a strategy ignore the differences that only result from what the file's format cannot store. */
-export function ignoreFormatLosses(
-  strategy: NodeWriteStrategy,
-  format: ExportFileMetadata['format'] | undefined,
-): NodeWriteStrategy {
-  if (format !== 'zkui' && format !== 'zoonavigator' && format !== 'dir') return strategy;
-  return {
-    ...strategy,
-    choose(path, a, b, isOwnChange) {
-      if (b === null || isSkippedEntry(b)) return strategy.choose(path, a, b, isOwnChange);
-      const mayBeNull = a !== null && !isSkippedEntry(a) && a.data?.length === 0 && b.data === null;
-      const choice = strategy.choose(path, mayBeNull ? { ...a, data: null } : a, b, isOwnChange);
-      if (format === 'dir' && choice?.decision.action === 'change' && isSameWithoutCr(choice.want?.data, b.data))
-        return { ...choice, decision: { ...choice.decision, warnings: ['lineEndings'] } };
-      if (format !== 'zkui' || choice?.decision.action !== 'remove') return choice;
-      const line = formatZkuiLine(`/${path}`, b.data);
-      if (!('unfit' in line)) return choice;
-      const message = 'the zkui format cannot store this znode, so it is not deleted';
-      return skipZnode(line.unfit, message, true);
-    },
+type Import = Pick<RuleContext, 'opened' | 'only'>;
+
+/** Returns the format whose losses the job ignores. With a selection, the user has chosen each difference. */
+const getLossyFormat = ({ opened, only }: Import): ExportFileMetadata['format'] | undefined =>
+  only === null ? opened.file?.metadata.format : undefined;
+
+/** Whether the source stores null data as an empty value. */
+export function lacksNullData(job: Import): boolean {
+  if (job.opened.file?.metadata.format === 'properties') return true;
+
+  const format = getLossyFormat(job);
+  return format === 'zkui' || format === 'zoonavigator' || format === 'dir';
+}
+
+/** Git may have converted the line endings of a folder's files. */
+export function warnAboutLineEndings(context: RuleContext): WriteRule | undefined {
+  if (getLossyFormat(context) !== 'dir') return undefined;
+
+  return (step) =>
+    step.action === 'change' && isSameWithoutCr(step.want?.data, asNodeRecord(step.target)?.data)
+      ? { ...step, warnings: ['lineEndings'] }
+      : step;
+}
+
+/** Never deletes a znode that the zkui format cannot hold. */
+export function keepZnodesUnfitForZkui(context: RuleContext): WriteRule | undefined {
+  if (getLossyFormat(context) !== 'zkui') return undefined;
+
+  return (step) => {
+    const current = asNodeRecord(step.target);
+    if (step.action !== 'remove' || current === null) return step;
+
+    const line = formatZkuiLine(`/${step.path}`, current.data);
+    if (!('unfit' in line)) return step;
+    return skipZnode(step, line.unfit, 'the zkui format cannot store this znode, so it is not deleted', true);
   };
 }

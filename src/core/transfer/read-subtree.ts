@@ -106,7 +106,7 @@ async function openLive(
   const { acl, data, largeValues, ephemerals, knownZnodes } = options;
   const kinds = subtree.kinds ?? null;
   const selected = options.mappings === undefined ? (options.within ?? null) : null;
-  // A job that lets znodes inherit their ACLs must still know which ones are private (see `IgnoredAclGuard`).
+  // A job that lets znodes inherit their ACLs must still know which ones are private (see `guardInheritedAcls`).
   const checksAcls = options.includesCreated === true && run.options.openAcl !== true;
   const aclMode: LiveWalkOptions['acl'] = acl === false && checksAcls ? 'ifPermitted' : acl;
   const walkOptions = { acl: aclMode, data, largeValues, ephemerals, isExcluded: run.exclusions.has, kinds, since };

@@ -143,8 +143,8 @@ const removeCrBeforeLf = (data: Uint8Array): Uint8Array =>
   data.filter((byte, at) => byte !== 13 || data[at + 1] !== 10);
 
 /** Whether two values differ at most in having CRLF or LF as their line endings. */
-export const isSameWithoutCr = (a: Uint8Array | null | undefined, b: Uint8Array | null): boolean =>
-  a != null && b !== null && areBytesEqual(removeCrBeforeLf(a), removeCrBeforeLf(b));
+export const isSameWithoutCr = (a: Uint8Array | null | undefined, b: Uint8Array | null | undefined): boolean =>
+  a != null && b != null && areBytesEqual(removeCrBeforeLf(a), removeCrBeforeLf(b));
 
 /** Whether two values have the same bytes. Null equals only null. */
 export function isSameNodeData(a: Uint8Array | null, b: Uint8Array | null): boolean {

@@ -1,53 +1,70 @@
-/** Adapts the write strategies to jobs that import a change archive. */
+/** Decides what the import of a change archive does with each znode. */
 
 import { hashAcl, hashNodeData } from '../hashes.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
 import { compareNodeRecords, type ArchivedWrite, type NodeRecord } from '../record.ts';
-import { asNodeRecord, isSkippedEntry } from '../source.ts';
-import type { WriteDecisionRules } from '../write/decide.ts';
-import { createCopyStrategy, skipZnode, type NodeWriteStrategy, type WriteStrategyResult } from '../write/strategy.ts';
+import { asNodeRecord } from '../source.ts';
+import type { WriteDecisionOptions } from '../write/decide.ts';
+import { skipZnode, type PairedZnode, type ZnodeStep } from '../write/step.ts';
+import { decideCopy, type NodeWriteStrategy } from '../write/strategy.ts';
+
+const CHANGED = 'the znode has changed since the archive was written';
 
 /**
  * Creates the strategy that reverts the writes in a change archive. The policy `unchanged` reverts a znode only if it
  * is the one that the archived job wrote, and is unchanged. `removeExtra` deletes only the znodes that the archived job created.
  */
-export function createRestoreStrategy(rules: WriteDecisionRules, tools: TransferPlatformUtils): NodeWriteStrategy {
-  const copy = createCopyStrategy(rules);
-  const overwrite = createCopyStrategy({ ...rules, policy: 'overwrite' });
-  const keepsLaterChanges = rules.policy === 'unchanged';
-  const skipChanged = (blocks: boolean): WriteStrategyResult =>
-    skipZnode('changed', 'the znode has changed since the archive was written', blocks);
+export function createRestoreStrategy(options: WriteDecisionOptions, tools: TransferPlatformUtils): NodeWriteStrategy {
   return {
-    ...copy,
-    choose(path, a, b, isOwnChange) {
-      if (a === null || isSkippedEntry(a)) return copy.choose(path, a, b, isOwnChange);
-      const { write } = a;
-      const current = asNodeRecord(b);
-      if (write?.action === 'create') {
-        const isChanged =
-          current !== null &&
-          (!isWrittenZnode(a, current) ||
-            hashNodeData(tools, current.data) !== write.dataHash ||
-            hasLaterAcl(a, current));
-        return rules.removeExtra && keepsLaterChanges && isChanged
-          ? skipChanged(false)
-          : copy.choose(path, null, b, false);
-      }
-      if (b === null && keepsLaterChanges && (a.implied === true || write?.action === 'update'))
-        return skipChanged(true);
-      if (write === undefined || current === null)
-        return copy.choose(path, a.acl === null && b === null ? { ...a, defaultAcl: true } : a, b, isOwnChange);
-      const want = selectWrittenParts(a, write, current);
-      const isAsWritten = compareNodeRecords(want, current, { kinds: false, acl: true }).differences.every(
-        (difference) =>
-          difference === 'data'
-            ? hashNodeData(tools, current.data) === write.dataHash
-            : current.acl !== null && hashAcl(tools, current.acl) === write.aclHash,
-      );
-      const reverts = keepsLaterChanges && isAsWritten && isWrittenZnode(a, current);
-      return (reverts ? overwrite : copy).choose(path, want, current, isOwnChange);
-    },
+    childrenFirst: false,
+    data: true,
+    acl: options.acl,
+    decide: (znode) => decideRestore(znode, options, tools),
   };
+}
+
+function decideRestore(znode: PairedZnode, options: WriteDecisionOptions, tools: TransferPlatformUtils): ZnodeStep {
+  const archived = asNodeRecord(znode.source);
+  if (archived === null) return decideCopy(znode, znode.source, options);
+
+  const { write } = archived;
+  const current = asNodeRecord(znode.target);
+  const keepsLaterChanges = options.policy === 'unchanged';
+  if (write?.action === 'create') {
+    const isKept =
+      options.removeExtra && keepsLaterChanges && current !== null && !isAsCreated(archived, current, tools);
+    return isKept ? skipZnode(znode, 'changed', CHANGED, false) : decideCopy(znode, null, options);
+  }
+
+  if (znode.target === null) {
+    const wasDeletedLater = archived.implied === true || write?.action === 'update';
+    if (keepsLaterChanges && wasDeletedLater) return skipZnode(znode, 'changed', CHANGED, true);
+    return decideCopy(znode, archived.acl === null ? { ...archived, defaultAcl: true } : archived, options);
+  }
+  if (write === undefined || current === null) return decideCopy(znode, archived, options);
+
+  const want = selectWrittenParts(archived, write, current);
+  const reverts = keepsLaterChanges && isAsWritten(want, write, current, tools) && isWrittenZnode(archived, current);
+  return decideCopy(znode, want, reverts ? { ...options, policy: 'overwrite' } : options);
+}
+
+const isAsCreated = (created: NodeRecord, current: NodeRecord, tools: TransferPlatformUtils): boolean =>
+  isWrittenZnode(created, current) &&
+  hashNodeData(tools, current.data) === created.write?.dataHash &&
+  !hasLaterAcl(created, current);
+
+/** Whether each part that the restore would change is still as the archived job wrote it. */
+function isAsWritten(
+  want: NodeRecord,
+  write: ArchivedWrite,
+  current: NodeRecord,
+  tools: TransferPlatformUtils,
+): boolean {
+  return compareNodeRecords(want, current, { kinds: false, acl: true }).differences.every((difference) =>
+    difference === 'data'
+      ? hashNodeData(tools, current.data) === write.dataHash
+      : current.acl !== null && hashAcl(tools, current.acl) === write.aclHash,
+  );
 }
 
 /** Whether another client has set the ACL of a znode that the archived job created. */

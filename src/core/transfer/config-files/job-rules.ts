@@ -9,34 +9,34 @@ import { asNodeRecord, type ExportFileMetadata } from '../source.ts';
 import { createImpliedParentRecord } from '../third-party/node-sorter.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { LEFTOVER_CONFLICT } from '../write/decide.ts';
-import { skipZnode, type NodeWriteStrategy } from '../write/strategy.ts';
-import { isConfigFormat, type ConfigFormat, type KeyLayout } from '../../model/config-formats.ts';
+import { hasReview, type RuleContext } from '../write/rule-context.ts';
+import { skipZnode, toStep, type WriteRule } from '../write/step.ts';
+import { isConfigFormat, type KeyLayout } from '../../model/config-formats.ts';
 import type { MatchedKeys } from './match-keys.ts';
 import { findUnsupportedReason } from './unsupported.ts';
 
-/**
- * Never deletes a znode that the format cannot hold, and keeps null data if the format has only empty values. Spring
- * reads the data that a parent keeps as a property, so such a parent is reported.
- */
-export function ignoreConfigFileLosses(
-  strategy: NodeWriteStrategy,
-  format: ConfigFormat,
-  isReviewed: boolean,
-): NodeWriteStrategy {
-  return {
-    ...strategy,
-    choose(path, a, b, isOwnChange) {
-      const wanted = asNodeRecord(a);
-      const current = asNodeRecord(b);
-      const mayBeNull = format === 'properties' && wanted?.data?.length === 0 && current?.data === null;
-      const choice = strategy.choose(path, mayBeNull ? { ...wanted, data: null } : a, b, isOwnChange);
-      if (!isReviewed && wanted?.implied && current?.data?.length && choice?.decision.action === 'same')
-        return { ...choice, decision: { ...choice.decision, warnings: ['dataNotCompared'] } };
-      if (current === null || choice?.decision.action !== 'remove') return choice;
-      const reason = findUnsupportedReason(format, path, current.data);
-      if (reason === null) return choice;
-      return skipZnode(reason, `the ${format} format cannot store this znode, so it is not deleted`, true);
-    },
+/** Never deletes a znode that the format cannot hold. */
+export function keepUnsupportedZnodes({ opened }: RuleContext): WriteRule | undefined {
+  const format = opened.file?.metadata.format;
+  if (!isConfigFormat(format)) return undefined;
+
+  return (step) => {
+    const current = asNodeRecord(step.target);
+    if (step.action !== 'remove' || current === null) return step;
+
+    const reason = findUnsupportedReason(format, step.path, current.data);
+    if (reason === null) return step;
+    return skipZnode(step, reason, `the ${format} format cannot store this znode, so it is not deleted`, true);
+  };
+}
+
+/** Spring reads the data that a parent keeps as a property, so such a parent is reported. */
+export function warnAboutParentData(context: RuleContext): WriteRule | undefined {
+  if (!isConfigFormat(context.opened.file?.metadata.format) || hasReview(context)) return undefined;
+
+  return (step) => {
+    const keepsData = asNodeRecord(step.source)?.implied && asNodeRecord(step.target)?.data?.length;
+    return step.action === 'same' && keepsData ? { ...step, warnings: ['dataNotCompared'] } : step;
   };
 }
 
@@ -55,27 +55,18 @@ export function implyUnsupportedZnode(
 }
 
 /** Marks the deletions that a review selects from the start. */
-export function markLeftoverItems(strategy: NodeWriteStrategy, leftovers: ReadonlySet<string>): NodeWriteStrategy {
-  return {
-    ...strategy,
-    choose(path, a, b, isOwnChange) {
-      const choice = strategy.choose(path, a, b, isOwnChange);
-      return choice?.decision.action === 'remove' && leftovers.has(path)
-        ? { ...choice, decision: { ...choice.decision, warnings: ['leftoverItem'] } }
-        : choice;
-    },
-  };
+export function markLeftoverItems({ opened: { keys }, mode }: RuleContext): WriteRule | undefined {
+  if (keys === undefined || mode.kind !== 'review') return undefined;
+
+  return (step) =>
+    step.action === 'remove' && keys.leftovers.has(step.path) ? { ...step, warnings: ['leftoverItem'] } : step;
 }
 
 /** Under the policy `stop`, a list that has lost an item conflicts as any other changed value does. */
-export function stopAtLeftoverItems(strategy: NodeWriteStrategy): NodeWriteStrategy {
-  return {
-    ...strategy,
-    choose(path, a, b, isOwnChange) {
-      const choice = strategy.choose(path, a, b, isOwnChange);
-      return choice?.decision.action === 'remove' ? { ...choice, decision: LEFTOVER_CONFLICT } : choice;
-    },
-  };
+export function stopAtLeftoverItems({ opened, trimLists, policy }: RuleContext): WriteRule | undefined {
+  if (opened.keys === undefined || !trimLists || policy !== 'stop') return undefined;
+
+  return (step) => (step.action === 'remove' ? toStep(step, LEFTOVER_CONFLICT, null) : step);
 }
 
 /** Selects the part of a target in which only the leftover items of lists are extra. */

@@ -16,6 +16,7 @@ import { isSameNodeData, type NodeRecord } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord } from '../source.ts';
 import type { ZnodeEntryPair, ZnodeEntryStream } from '../walk/pairs.ts';
+import type { CounterOptions } from '../write/acl-rules.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import { getSessionPermissions } from '../write/acl-rules.ts';
 import { advanceCounter, type CounterAdvanceResult } from './advance-counter.ts';
@@ -124,6 +125,11 @@ export class SequenceCounterCopier {
 
   get keepsCreated(): boolean {
     return this.#created !== null;
+  }
+
+  /** What the planner must know to set an ACL only after the counter that it would block. */
+  get aclOptions(): Omit<CounterOptions, 'session'> {
+    return { keepsCounters: this.keeps, keepsCreatedCounters: this.keepsCreated, maxCounterSteps: this.maxSteps };
   }
 
   /** Whether the job fails if it cannot advance this counter. It is known once `observe` has passed the subtree. */

@@ -22,7 +22,7 @@ import type { ValueComparer } from '../values/ports.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
 import { listZnodeVersions } from '../write/before-images.ts';
 import { toSkippedNodeResult } from './report-skipped.ts';
-import { adaptEntriesToTargetStorage } from './write-subtree.ts';
+import { adaptEntriesToTargetStorage } from './copy-pairs.ts';
 
 export async function runCompareJob(
   run: TransferJobRun,

@@ -23,8 +23,9 @@ import type { TransferJobRun } from '../run.ts';
 import type { ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { toOneSidedEntryPairs } from '../walk/pairs.ts';
-import { executeWritePlan } from '../write/execute-plan.ts';
-import { createAclChangeStrategy, createDeleteStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
+import { executeWritePlan, type ExecuteWritePlanOptions } from '../write/execute-plan.ts';
+import { ignoreZnode, type WriteRule } from '../write/step.ts';
+import { createAclChangeStrategy, createDeleteStrategy } from '../write/strategy.ts';
 
 type Batches = AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>;
 type SetAclSpec = Extract<JobSpec, { kind: 'setAcl' }>;
@@ -60,7 +61,8 @@ export async function runDeleteJob(
   }
 
   const strategy = { ...createDeleteStrategy(ephemerals, isUndoable), largeValues: options.largeValues };
-  await applyToSubtree(run, at, strategy, checkpoint, dryRun ? countLargeValues(run, batches) : batches, nodesTotal);
+  const writes = { target: at, strategy, rules: [], from: checkpoint };
+  await applyToSubtree(run, writes, dryRun ? countLargeValues(run, batches) : batches, nodesTotal);
   if (dryRun) await confirmLargeValues(run, run.largeValueBytes);
 }
 
@@ -120,32 +122,22 @@ export async function runSetAclJob(
   const session = await run.endpoint(spec.at).readIdentities();
   const strategy = createAclChangeStrategy(spec.acl, spec.mode, session, spec.onlyIfAcl);
   const excluded = new Set(spec.excludePaths);
-  const choose: NodeWriteStrategy['choose'] = (path, a, b, isOwnChange) =>
-    findExcludedAncestors(excluded, toAbsolutePath(spec.at.path, path)).length > 0
-      ? null
-      : strategy.choose(path, a, b, isOwnChange);
+  const ignoreExcluded: WriteRule = (step) =>
+    findExcludedAncestors(excluded, toAbsolutePath(spec.at.path, step.path)).length > 0 ? ignoreZnode(step) : step;
 
   throwIfSystemPath(await run.prepare(spec.at), spec.at.path);
   const options = { data: false, acl: true, ephemerals: true, needsRoot: !run.resumed };
   const { source, nodesTotal } = await openSubtreeForReading(run, spec.at, options);
-  await applyToSubtree(
-    run,
-    spec.at,
-    { ...strategy, choose },
-    checkpoint,
-    source.read(checkpoint?.at ?? null),
-    nodesTotal,
-  );
+  const writes = { target: spec.at, strategy, rules: [ignoreExcluded], from: checkpoint };
+  await applyToSubtree(run, writes, source.read(checkpoint?.at ?? null), nodesTotal);
 }
 
 async function applyToSubtree(
   run: TransferJobRun,
-  target: LiveSubtreeRef,
-  strategy: NodeWriteStrategy,
-  from: JobCheckpoint | null,
+  writes: Omit<ExecuteWritePlanOptions, 'acls'>,
   batches: Batches,
   nodesTotal: number | null,
 ): Promise<void> {
-  run.begin('running', nodesTotal, from?.nodes ?? 0);
-  await executeWritePlan(run, toOneSidedEntryPairs(batches, 'b'), { target, strategy, acls: strategy.acl, from });
+  run.begin('running', nodesTotal, writes.from?.nodes ?? 0);
+  await executeWritePlan(run, toOneSidedEntryPairs(batches, 'b'), { ...writes, acls: writes.strategy.acl });
 }

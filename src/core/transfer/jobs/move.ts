@@ -16,16 +16,17 @@ import { compareNodeRecords } from '../record.ts';
 import { createSelectionWalkFilter, filterSelectedEntries, openSubtreeForReading } from '../read-subtree.ts';
 import { throwIfRootPath, throwIfSystemPath } from '../path-guards.ts';
 import type { TransferJobRun } from '../run.ts';
-import { asNodeRecord, isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { asNodeRecord, isSkippedEntry } from '../source.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { executeWritePlan } from '../write/execute-plan.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
-import { createDeleteStrategy, skipZnode, type NodeWriteStrategy } from '../write/strategy.ts';
+import { skipZnode, type WriteRule } from '../write/step.ts';
+import { createDeleteStrategy } from '../write/strategy.ts';
 import { HIDDEN_ACL_MESSAGE, isKeptForHiddenAcl } from '../write/unsavable-znodes.ts';
 import { ZnodePairComparator } from './compare.ts';
 import { OrphanedCopyFinder } from './orphaned-copies.ts';
-import { adaptEntriesToTargetStorage } from './write-subtree.ts';
+import { adaptEntriesToTargetStorage } from './copy-pairs.ts';
 import { validateWriteTarget } from './validate-target.ts';
 import { copySubtree } from './write.ts';
 import { estimateUndoBytes } from '../../model/undo-size.ts';
@@ -100,15 +101,13 @@ const validateTarget = (run: TransferJobRun, spec: MoveSpec): Promise<void> =>
 
 async function copySource(run: TransferJobRun, move: Move, from: JobCheckpoint | null): Promise<void> {
   const { spec, copies } = move;
-  const adaptStrategy = (strategy: NodeWriteStrategy) =>
-    run.options.acl ? refuseMaskedAcls(strategy, spec) : predictKeptSources(run, strategy, spec);
   const copy = {
     ...spec,
     removeExtra: false,
     only: toSelection(spec),
     copies,
     beforeWrites: () => recordStart(run, move),
-    adaptStrategy,
+    createJobRule: () => (run.options.acl ? refuseMaskedAcls(spec) : predictKeptSources(run, spec)),
   };
   const { missing, counterFailures } = await copySubtree(run, copy, from);
 
@@ -172,7 +171,8 @@ async function deleteSource(run: TransferJobRun, move: Move, from: JobCheckpoint
   const pairs = pairWithTarget(run, spec, from?.at ?? null);
   await executeWritePlan(run, swapSides(orphans?.observe(pairs) ?? pairs), {
     target: spec.from,
-    strategy: createRemovalStrategy(run),
+    strategy: { ...createDeleteStrategy(false, true), acl: run.options.acl || run.deps.before !== null },
+    rules: [keepChangedSources(run)],
     acls: run.options.acl,
     from,
     isMoveSource: true,
@@ -186,16 +186,14 @@ async function deleteSource(run: TransferJobRun, move: Move, from: JobCheckpoint
 }
 
 /** A move could never delete a znode whose ACL is masked, so it stops before it leaves a copy with another ACL. */
-function refuseMaskedAcls(strategy: NodeWriteStrategy, spec: MoveSpec): NodeWriteStrategy {
-  return {
-    ...strategy,
-    choose(relativePath, a, b, isOwnChange) {
-      const source = asNodeRecord(a);
-      if (!source?.aclMasked || source.kind === 'ephemeral') return strategy.choose(relativePath, a, b, isOwnChange);
-      const path = locateSource(spec, relativePath);
-      const message = `cannot move ${path}, because the digest hashes in its ACL are hidden and would be lost. No source znode was deleted. Add credentials with ADMIN permission`;
-      throw new UsageError('MoveIncomplete', message, { key: 'reason.moveAclMasked', params: { path } });
-    },
+function refuseMaskedAcls(spec: MoveSpec): WriteRule {
+  return (step) => {
+    const source = asNodeRecord(step.source);
+    if (!source?.aclMasked || source.kind === 'ephemeral') return step;
+
+    const path = locateSource(spec, step.path);
+    const message = `cannot move ${path}, because the digest hashes in its ACL are hidden and would be lost. No source znode was deleted. Add credentials with ADMIN permission`;
+    throw new UsageError('MoveIncomplete', message, { key: 'reason.moveAclMasked', params: { path } });
   };
 }
 
@@ -203,21 +201,18 @@ function refuseMaskedAcls(strategy: NodeWriteStrategy, spec: MoveSpec): NodeWrit
  * A dry run ends after the copy, so it names here the sources that the real move could not save and delete. A review
  * has only one result for each znode.
  */
-function predictKeptSources(run: TransferJobRun, strategy: NodeWriteStrategy, spec: MoveSpec): NodeWriteStrategy {
+function predictKeptSources(run: TransferJobRun, spec: MoveSpec): WriteRule | undefined {
   const { dryRun, isUndoable } = run.options;
-  if (!dryRun || !isUndoable || spec.review !== undefined) return strategy;
+  if (!dryRun || !isUndoable || spec.review !== undefined) return undefined;
 
-  return {
-    ...strategy,
-    choose(relativePath, a, b, isOwnChange) {
-      const source = asNodeRecord(a);
-      if (source !== null && isKeptForHiddenAcl(run, source)) {
-        const path = toSourcePath(spec.mappings, relativePath);
-        const outcome = { action: 'leave', reason: 'aclHidden', message: HIDDEN_ACL_MESSAGE } as const;
-        run.report.add({ path, differences: [], kind: source.kind, dataLength: 0, ...outcome }, true);
-      }
-      return strategy.choose(relativePath, a, b, isOwnChange);
-    },
+  return (step) => {
+    const source = asNodeRecord(step.source);
+    if (source === null || !isKeptForHiddenAcl(run, source)) return step;
+
+    const path = toSourcePath(spec.mappings, step.path);
+    const outcome = { action: 'leave', reason: 'aclHidden', message: HIDDEN_ACL_MESSAGE } as const;
+    run.report.add({ path, differences: [], kind: source.kind, dataLength: 0, ...outcome }, true);
+    return step;
   };
 }
 
@@ -386,21 +381,15 @@ async function* swapSides(
 }
 
 /**
- * Creates the strategy that deletes a source znode only if it equals its copy. If the two differ, the znode was created
- * or changed after the copy was made, so it is skipped.
+ * Deletes a source znode only if it equals its copy. If the two differ, the znode was created or changed after the copy
+ * was made, so it is skipped.
  */
-function createRemovalStrategy(run: TransferJobRun): NodeWriteStrategy {
-  const remove = createDeleteStrategy(false, true);
+function keepChangedSources(run: TransferJobRun): WriteRule {
   const comparer = new ZnodePairComparator({ kinds: false, acl: run.options.acl, ignoresEmptyParents: true });
-  return {
-    ...remove,
-    acl: run.options.acl || run.deps.before !== null,
-    choose(path, copy, node, isOwnChange) {
-      const choice = remove.choose(path, null, node, isOwnChange);
-      if (choice === null || choice.decision.action !== 'remove') return choice;
-      if (comparer.compare({ path, a: node, b: copy as ZnodeRecordOrSkippedEntry | null })?.action === 'same')
-        return choice;
-      return skipZnode('changed', 'the source znode differs from its copy, so it was not deleted', false);
-    },
+
+  return (step) => {
+    const { path, action, source: copy, target: original } = step;
+    if (action !== 'remove' || comparer.compare({ path, a: original, b: copy })?.action === 'same') return step;
+    return skipZnode(step, 'changed', 'the source znode differs from its copy, so it was not deleted', false);
   };
 }

@@ -31,20 +31,21 @@ import { excludeStrayFiles, type DecideStrayFilesFn } from '../stray-files.ts';
 import type { ZnodeEntryStream } from '../walk/pairs.ts';
 import { createMissingParents, deleteCreatedParents } from '../write/create-parents.ts';
 import { findOwnExportZxid, keepLaterChanges, rejectPossibleReverts } from '../write/later-changes.ts';
-import { beginExtendedPass, type ExtendedJob } from '../write/extensions.ts';
+import type { ExtendedJob } from '../write/extensions.ts';
 import { AtomicityCheck } from '../write/atomicity-check.ts';
 import { createPartialCopies } from '../write/partial-copies.ts';
 import { DifferenceRecorder, type PlannedDifferences } from '../write/planned-differences.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { PrivateValueIndex } from '../write/private-values.ts';
 import { ReviewedValues } from '../write/reviewed-values.ts';
-import type { NodeWriteStrategy } from '../write/strategy.ts';
+import type { WriteMode } from '../write/rule-context.ts';
 import { guardSecrets, guardSyntax, ValueChecks } from '../write/value-guards.ts';
+import type { WriteSubtreeOptions } from './copy-pass.ts';
 import { readSourceParentLimit } from './source-parent.ts';
 import { recordTargetSize } from './target-size.ts';
 import { isTargetEmpty, validateSource } from './validate-source.ts';
 import { validateWriteTarget } from './validate-target.ts';
-import { writeSubtree, type WriteMode, type WriteSubtreeOptions } from './write-subtree.ts';
+import { writeSubtree } from './write-subtree.ts';
 
 /** Planning a file of this size for an empty target takes no noticeable time. */
 const SMALL_FILE_ZNODES = 10_000;
@@ -54,9 +55,9 @@ const MAX_ZNODES_PLANNED_AFTER_CONFLICT = 10_000;
 const ASKED_DESPITE_EXEMPTION: readonly HazardKind[] = ['writeFails', 'deletesMost'];
 const NONE_MISSING: UncopiedNodeSummary = { nodes: 0, first: null };
 
-type PlanPass = Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy' | 'recorder' | 'readSourceParentLimit'>;
+type PlanPass = Pick<WriteSubtreeOptions, 'mode' | 'createJobRule' | 'recorder' | 'readSourceParentLimit'>;
 type CopySpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> &
-  Pick<WriteSubtreeOptions, 'adaptStrategy' | 'beforeWrites'> & {
+  Pick<WriteSubtreeOptions, 'createJobRule' | 'beforeWrites'> & {
     readonly kind: 'write' | 'move';
     readonly copies?: FreshCopies;
     readonly watch?: CopySourceWatch | null;
@@ -186,7 +187,7 @@ async function prepareCopy(
   checkpoint: JobCheckpoint | null,
 ): Promise<PreparedCopy> {
   const { opened, only, trimLists } = source;
-  const adaptStrategy = await chooseStrategyAdapter(run, spec, opened);
+  const createJobRule = await chooseJobRule(run, spec, opened);
   const counters = new SequenceCounterCopier(run, spec.from, spec.to, spec.keepCounters === true, spec.copies);
 
   // A selection and a change archive cover only a part of the target, so the job's counts do not reveal its size.
@@ -208,7 +209,7 @@ async function prepareCopy(
     valueChecks: createValueChecks(spec, opened),
     partialCopies: createPartialCopies(run, spec, opened),
     reviewedValues: spec.compareValues && new ReviewedValues(spec, run.control.slicer),
-    ...(adaptStrategy && { adaptStrategy }),
+    createJobRule,
   };
   return { ...source, spec, checkpoint, options, counters, targetNodes };
 }
@@ -221,7 +222,7 @@ async function prepareExtensions(
   const { from, to, extensions = [] } = spec;
   const job: ExtendedJob = { run, from, to, copiesAcls: run.options.acl && source.acls, isReviewed: isReviewed(spec) };
   for (const extension of extensions) await extension.prepare?.(job);
-  return (pass) => beginExtendedPass(extensions, { ...job, run: pass });
+  return (pass) => extensions.map((extension) => extension.beginPass({ ...job, run: pass }));
 }
 
 /** People edit the files of a folder. Any other source holds values as they were stored, or single settings. */
@@ -235,16 +236,16 @@ function createValueChecks(spec: CopySpec, { file }: OpenedSubtree): ValueChecks
   return new ValueChecks(guards, spec.to.path, policyAllowsRemoval(spec.policy));
 }
 
-/** An import of the target's own export keeps later changes. Only a move has its own adapter, and it reads no file. */
-async function chooseStrategyAdapter(
+/** An import of the target's own export keeps later changes. Only a move has its own rule, and it reads no file. */
+async function chooseJobRule(
   run: TransferJobRun,
-  { from, to, policy, adaptStrategy }: CopySpec,
+  { from, to, policy, createJobRule }: CopySpec,
   opened: OpenedSubtree,
-): Promise<CopySpec['adaptStrategy']> {
-  if (from.kind !== 'file' || policy !== 'unchanged') return adaptStrategy;
+): Promise<CopySpec['createJobRule']> {
+  if (from.kind !== 'file' || policy !== 'unchanged') return createJobRule;
 
   const exportZxid = await findOwnExportZxid(run, opened, from.below, to);
-  return exportZxid === null ? adaptStrategy : (strategy) => keepLaterChanges(strategy, exportZxid);
+  return exportZxid === null ? createJobRule : () => keepLaterChanges(exportZxid);
 }
 
 /** Whether the job makes the writes that the user has selected in a review. */
@@ -421,7 +422,7 @@ async function assertNoPossibleRevert(run: TransferJobRun, copy: PreparedCopy): 
   const { spec } = copy;
   if (await isTargetEmpty(run, spec.to)) return;
 
-  const adaptStrategy = (strategy: NodeWriteStrategy) => rejectPossibleReverts(strategy, spec.to.path);
+  const createJobRule = () => rejectPossibleReverts(spec.to.path);
   // Only the planner knows whether an extra znode stays for its descendants.
   let deletes = false;
   const dryRun = run.createDryRun((items) => {
@@ -430,7 +431,7 @@ async function assertNoPossibleRevert(run: TransferJobRun, copy: PreparedCopy): 
     );
   }, true);
 
-  await planWrites(dryRun, copy, { mode: chooseMode(run, spec), adaptStrategy });
+  await planWrites(dryRun, copy, { mode: chooseMode(run, spec), createJobRule });
   dryRun.report.flush();
   if (deletes) throw new UsageError('BadOptions', jobMessages.importWithoutVersions());
 }

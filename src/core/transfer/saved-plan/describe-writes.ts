@@ -15,7 +15,7 @@ import { changesData, type ValueChange } from '../values/map-pairs.ts';
 import { writesData } from '../values/patch-writes.ts';
 import type { ValueComparer } from '../values/ports.ts';
 import type { ExtendedJob } from '../write/extensions.ts';
-import type { NodeWriteStrategy } from '../write/strategy.ts';
+import { isCreate, type WriteRule } from '../write/step.ts';
 import type { PlannedData, PlannedSetting, PlannedZnode } from './plan.ts';
 
 const ACTIONS: Partial<Record<JobNodeResult['action'], PlannedZnode['action']>> = {
@@ -103,17 +103,12 @@ export class WriteDescriber {
     });
   }
 
-  /** Only the planner knows the ACL of a new znode. */
-  guard(strategy: NodeWriteStrategy): NodeWriteStrategy {
-    return {
-      ...strategy,
-      reviewCreate: (path, planned, want, acl, source) => {
-        const seen = this.#seen.get(path);
-        if (seen !== undefined) seen.newAcl = acl;
-        return strategy.reviewCreate?.(path, planned, want, acl, source) ?? planned;
-      },
-    };
-  }
+  /** The ACL of a new znode is chosen after its pair was observed. */
+  readonly noteNewAcl: WriteRule = (step) => {
+    const seen = this.#seen.get(step.path);
+    if (seen !== undefined && isCreate(step)) seen.newAcl = step.newAcl.acl;
+    return step;
+  };
 
   /** Returns null if the result is no write. */
   describe(item: JobNodeResult): PlannedZnode | null {

@@ -5,6 +5,7 @@
 
 import { mapPairs } from '../values/map-pairs.ts';
 import type { SecretPathTest } from '../values/ports.ts';
+import type { PairStage } from '../walk/pairs.ts';
 import type { ExtendedJob, WriteExtension, WritePassHooks } from '../write/extensions.ts';
 import { toPlannedPath } from './describe-writes.ts';
 import { limitToListed } from './limit-writes.ts';
@@ -36,7 +37,7 @@ export class PlanFollower implements WriteExtension {
     const check = job.run.options.dryRun ? new PlanCheck(job, this.#plan, this.#isSecretPath) : null;
     const parts = new PartSelector(job, this.#isSecretPath);
 
-    const observe: WritePassHooks['observe'] = (pairs) =>
+    const stage: PairStage = (pairs) =>
       mapPairs(job, pairs, function* follow(change) {
         const planned = find(change.path);
         if (planned === undefined) return;
@@ -46,17 +47,14 @@ export class PlanFollower implements WriteExtension {
         return source;
       });
     // The window's job is tied to its own review.
-    if (job.isReviewed) return { observe };
+    if (job.isReviewed) return { stage };
 
+    const { tools } = job.run.deps;
+    const pins = check === null ? this.#pinned.enforce(tools, isListed) : this.#pinned.record(tools, isListed);
     return {
-      observe,
-      limit: (strategy) => {
-        const limited = parts.guard(limitToListed(strategy, isListed));
-        return check === null
-          ? this.#pinned.enforce(job, limited, isListed)
-          : this.#pinned.record(job, limited, isListed);
-      },
-      guard: (strategy) => check?.describer.guard(strategy) ?? strategy,
+      stage,
+      limits: [limitToListed(isListed), parts.guardExposure, pins.limit],
+      guards: check === null ? [pins.guard] : [pins.guard, check.describer.noteNewAcl],
       inspectResult(item) {
         const planned = find(item.path);
         if (planned !== undefined) check?.addResult(planned, item);

@@ -10,7 +10,7 @@ import { toMaskedZnode } from '../values/masked-znode.ts';
 import type { SecretPathTest } from '../values/ports.ts';
 import { wouldExposeValue } from '../write/acl-rules.ts';
 import type { ExtendedJob } from '../write/extensions.ts';
-import { skipZnode, type NodeWriteStrategy } from '../write/strategy.ts';
+import { addWarnings, skipZnode, type WriteRule } from '../write/step.ts';
 import { toPlannedSetting } from './describe-writes.ts';
 import type { PlannedSetting, PlannedZnode } from './plan.ts';
 
@@ -58,20 +58,14 @@ export class PartSelector {
     return { ...wanted, acl: target.acl, aclMasked: target.aclMasked, defaultAcl: true };
   }
 
-  guard(strategy: NodeWriteStrategy): NodeWriteStrategy {
-    const { run, to } = this.#job;
-    return {
-      ...strategy,
-      choose: (path, a, b, isOwnChange) => {
-        const choice = strategy.choose(path, a, b, isOwnChange);
-        if (choice?.decision.action !== 'change' || !this.#exposed.has(path)) return choice;
-        if (!run.hazards.below(to.path)('exposesValue', path)) return skipZnode('exposesValue', null, false);
+  readonly guardExposure: WriteRule = (step) => {
+    if (step.action !== 'change' || !this.#exposed.has(step.path)) return step;
 
-        const warnings = [...(choice.decision.warnings ?? []), 'exposesValue' as const];
-        return { ...choice, decision: { ...choice.decision, warnings } };
-      },
-    };
-  }
+    const { run, to } = this.#job;
+    return run.hazards.below(to.path)('exposesValue', step.path)
+      ? addWarnings(step, 'exposesValue')
+      : skipZnode(step, 'exposesValue', null, false);
+  };
 }
 
 /** A login without ADMIN cannot see that two ACLs differ only in their hashes, so its plan leaves those alone. */

@@ -1,21 +1,31 @@
 /** Ties the writes of a job to the plan that it has compared with the file, because it reads both sides again. */
 
-import type { Acl } from '../../model/acl.ts';
 import { hashAcl, hashNodeData } from '../hashes.ts';
-import type { NodeRecord } from '../record.ts';
+import type { TransferPlatformUtils } from '../ports.ts';
 import { asNodeRecord } from '../source.ts';
-import { failAsChanged } from '../values/keep-ignored.ts';
 import { getZnodeVersionKey } from '../write/before-images.ts';
-import type { ExtendedJob } from '../write/extensions.ts';
-import type { NodeWriteStrategy, WriteStrategyResult } from '../write/strategy.ts';
+import {
+  failAsChanged,
+  isCreate,
+  refuseCreate,
+  type CreateStep,
+  type WriteRule,
+  type ZnodeStep,
+} from '../write/step.ts';
 
 const CHANGED = 'the znode or its source changed after the plan was checked';
 
+/** The ACL of a new znode is chosen between these two rules. */
+interface PinRules {
+  readonly limit: WriteRule;
+  readonly guard: WriteRule;
+}
+
 /** Identifies the write of a znode, and the state that it replaces. */
-function toToken({ run }: ExtendedJob, choice: WriteStrategyResult | null, current: NodeRecord | null): string {
-  const { tools } = run.deps;
-  const { action = 'none', differences = [] } = choice?.decision ?? {};
-  const want = action === 'create' || action === 'change' ? choice?.want : null;
+function toToken(tools: TransferPlatformUtils, step: ZnodeStep): string {
+  const { action, differences } = step;
+  const current = asNodeRecord(step.target);
+  const want = action === 'create' || action === 'change' ? step.want : null;
   const writesData = action === 'create' || differences.includes('data');
   return JSON.stringify([
     action,
@@ -25,52 +35,48 @@ function toToken({ run }: ExtendedJob, choice: WriteStrategyResult | null, curre
   ]);
 }
 
-const toCreateToken = ({ run }: ExtendedJob, { kind, ttlMs }: NodeRecord, acl: readonly Acl[]): string =>
-  `${kind} ${ttlMs} ${hashAcl(run.deps.tools, acl)}`;
+const toCreateToken = (tools: TransferPlatformUtils, { want, newAcl }: CreateStep): string =>
+  `${want.kind} ${want.ttlMs} ${hashAcl(tools, newAcl.acl)}`;
 
 export class PinnedWrites {
   readonly #tokens = new Map<string, string>();
   readonly #versions = new Map<string, string>();
   readonly #createTokens = new Map<string, string>();
 
-  /** Wraps the strategy of the plan. */
-  record(job: ExtendedJob, strategy: NodeWriteStrategy, isListed: (path: string) => boolean): NodeWriteStrategy {
+  /** Returns the rules of the plan. */
+  record(tools: TransferPlatformUtils, isListed: (path: string) => boolean): PinRules {
     return {
-      ...strategy,
-      choose: (path, a, b, isOwnChange) => {
-        const choice = strategy.choose(path, a, b, isOwnChange);
-        if (!isListed(path)) return choice;
+      limit: (step) => {
+        if (!isListed(step.path)) return step;
 
-        const current = asNodeRecord(b);
-        this.#tokens.set(path, toToken(job, choice, current));
-        if (current !== null) this.#versions.set(path, getZnodeVersionKey(current));
-        return choice;
+        const current = asNodeRecord(step.target);
+        this.#tokens.set(step.path, toToken(tools, step));
+        if (current !== null) this.#versions.set(step.path, getZnodeVersionKey(current));
+        return step;
       },
-      reviewCreate: (path, planned, want, acl, source) => {
-        this.#createTokens.set(path, toCreateToken(job, want, acl));
-        return strategy.reviewCreate?.(path, planned, want, acl, source) ?? planned;
+      guard: (step) => {
+        if (isCreate(step)) this.#createTokens.set(step.path, toCreateToken(tools, step));
+        return step;
       },
     };
   }
 
-  /** Wraps the strategy of the writes. A failure ends a transaction before it is sent. */
-  enforce(job: ExtendedJob, strategy: NodeWriteStrategy, isListed: (path: string) => boolean): NodeWriteStrategy {
+  /** Returns the rules of the writes. A failure ends a transaction before it is sent. */
+  enforce(tools: TransferPlatformUtils, isListed: (path: string) => boolean): PinRules {
     return {
-      ...strategy,
-      choose: (path, a, b, isOwnChange) => {
-        const choice = strategy.choose(path, a, b, isOwnChange);
-        if (!isListed(path) || isOwnChange || (choice === null && b === null)) return choice;
+      limit: (step) => {
+        const { path, action, target } = step;
+        if (!isListed(path) || step.isOwnChange || (action === 'none' && target === null)) return step;
 
-        const current = asNodeRecord(b);
+        const current = asNodeRecord(target);
         // Another job may have applied the same plan meanwhile. At the old version, the source has lost its change.
         const isRewritten = current !== null && getZnodeVersionKey(current) !== this.#versions.get(path);
-        if (choice?.decision.action === 'same' && isRewritten) return choice;
-        return toToken(job, choice, current) === this.#tokens.get(path) ? choice : failAsChanged(CHANGED, b === null);
+        if (action === 'same' && isRewritten) return step;
+        return toToken(tools, step) === this.#tokens.get(path) ? step : failAsChanged(step, CHANGED, target === null);
       },
-      reviewCreate: (path, planned, want, acl, source) => {
-        const report = strategy.reviewCreate?.(path, planned, want, acl, source) ?? planned;
-        const isAsPlanned = this.#createTokens.get(path) === toCreateToken(job, want, acl);
-        return isAsPlanned ? report : { ...report, action: 'fail', reason: 'changed', message: CHANGED };
+      guard: (step) => {
+        const isChanged = isCreate(step) && this.#createTokens.get(step.path) !== toCreateToken(tools, step);
+        return isChanged ? refuseCreate(step, 'fail', { reason: 'changed', message: CHANGED }) : step;
       },
     };
   }

@@ -68,10 +68,7 @@ export class PlanCheck {
     if (write !== null && (item.action !== 'fail' || isRefusedAnyway)) return compareWrites(planned, write);
 
     const state = item.reason === 'unreadable' ? undefined : this.#states.get(planned);
-    return (
-      (state && compareVersions(planned, state)) ??
-      planMessages.skipped({ reason: describeUnwritable({ ...item, exists: true }) })
-    );
+    return (state && compareVersions(planned, state)) ?? planMessages.skipped({ reason: describeUnwritable(item) });
   }
 
   /** Judges a znode that equals its source. */

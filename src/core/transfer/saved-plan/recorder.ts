@@ -64,13 +64,13 @@ export class PlanRecorder implements WriteExtension {
     this.#length = 0;
 
     return {
-      observe: (pairs) =>
+      stage: (pairs) =>
         mapPairs(job, pairs, function* describe(change) {
           checkSize();
           if (selection?.has(change.path) !== false) yield* describer.observe(change);
         }),
-      limit: (strategy) => (selection ? limitToListed(strategy, (path) => selection.has(path)) : strategy),
-      guard: (strategy) => describer.guard(strategy),
+      limits: selection ? [limitToListed((path) => selection.has(path))] : [],
+      guards: [describer.noteNewAcl],
       inspectResult: (item) => {
         const znode = describer.describe(item);
         if (znode !== null) this.#add(znode, item);

@@ -9,12 +9,10 @@ import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { decodeValueForTextEditing } from '../../values/editable-text.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
-import type { ZnodePairStream } from '../walk/pairs.ts';
+import type { PairStage } from '../walk/pairs.ts';
 import { getZnodeVersionKey } from '../write/before-images.ts';
-import { createDecision } from '../write/decide.ts';
 import type { ExtendedJob, WriteExtension, WritePassHooks } from '../write/extensions.ts';
-import { addReportWarnings } from '../write/node-reports.ts';
-import type { NodeWriteStrategy, WriteStrategyResult } from '../write/strategy.ts';
+import { addWarnings, failAsChanged, isCreate, overwritesData, type ZnodeStep } from '../write/step.ts';
 import { chooseSyntaxName, copyStoredSettings } from './copy-settings.ts';
 import { FieldFinder } from './find-fields.ts';
 import { listSettings } from '../../values/fields/list-settings.ts';
@@ -28,12 +26,6 @@ interface KeptSettings {
   /** The ignored settings that the write still changes, or may change. */
   readonly changed: readonly MarkedChange[];
 }
-
-/** Ends a write whose data was derived from a state that the target no longer has. */
-export const failAsChanged = (message: string, blocks: boolean): WriteStrategyResult => ({
-  decision: { ...createDecision('fail'), reason: 'changed', message, blocks },
-  want: null,
-});
 
 export function createIgnoredFieldsExtension(fields: readonly IgnoredField[]): WriteExtension {
   const matcher = new IgnoredFieldMatcher(fields);
@@ -51,40 +43,22 @@ class IgnoredFieldsPass implements WritePassHooks {
     this.#matcher = matcher;
   }
 
-  observe(pairs: ZnodePairStream): ZnodePairStream {
-    return mapPairs(this.#job, pairs, (change) => this.#examine(change));
-  }
+  readonly stage: PairStage = (pairs) => mapPairs(this.#job, pairs, (change) => this.#examine(change));
+  readonly guards = [(step: ZnodeStep) => this.#guard(step)];
 
-  guard(strategy: NodeWriteStrategy): NodeWriteStrategy {
-    return {
-      ...strategy,
-      choose: (path, a, b, isOwnChange) => {
-        const choice = strategy.choose(path, a, b, isOwnChange);
-        const examined = this.#examined.get(path);
-        if (choice === null || examined === undefined) return choice;
+  #guard(step: ZnodeStep): ZnodeStep {
+    const examined = this.#examined.get(step.path);
+    if (examined === undefined) return step;
 
-        const { decision } = choice;
-        const overwrites = decision.action === 'change' && decision.differences.includes('data');
-        if (overwrites && !isOwnChange && toVersion(asNodeRecord(b)) !== examined.version)
-          return failAsChanged('another client changed the znode, and perhaps an ignored setting', false);
-        if ((!overwrites && decision.action !== 'remove') || !this.#raise(path)) return choice;
+    if (overwritesData(step) && !step.isOwnChange && toVersion(asNodeRecord(step.target)) !== examined.version)
+      return failAsChanged(step, 'another client changed the znode, and perhaps an ignored setting', false);
 
-        const warnings = [...(decision.warnings ?? []), 'writesIgnoredField' as const];
-        return { ...choice, decision: { ...decision, warnings } };
-      },
-      reviewCreate: (path, planned, ...rest) => {
-        const report = addReportWarnings(planned, this.#raise(path) ? ['writesIgnoredField'] : []);
-        return strategy.reviewCreate?.(path, report, ...rest) ?? report;
-      },
-    };
-  }
+    const writesValue = isCreate(step) || overwritesData(step) || step.action === 'remove';
+    if (!writesValue || examined.keys === '') return step;
 
-  /** Returns whether the write of a znode has the hazard. */
-  #raise(path: string): boolean {
     const { run, to } = this.#job;
-    const keys = this.#examined.get(path)?.keys ?? '';
-    if (keys !== '') run.hazards.below(to.path)('writesIgnoredField', path, keys);
-    return keys !== '';
+    run.hazards.below(to.path)('writesIgnoredField', step.path, examined.keys);
+    return addWarnings(step, 'writesIgnoredField');
   }
 
   *#examine(change: ValueChange): TimeSlicedTask<NodeRecord | void> {

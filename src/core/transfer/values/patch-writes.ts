@@ -15,7 +15,7 @@ export const createPatchExtension = (compareValues: ValueComparer): WriteExtensi
   beginPass(job) {
     const unreported = new Map<string, ValueDetails>();
     return {
-      observe: (pairs) =>
+      stage: (pairs) =>
         mapPairs(job, pairs, function* describe(change) {
           if (changesData(change)) unreported.set(change.path, yield* compareValues(change));
         }),

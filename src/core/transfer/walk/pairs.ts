@@ -16,6 +16,8 @@ export interface ZnodeEntryPair {
 }
 
 export type ZnodePairStream = AsyncIterable<readonly ZnodeEntryPair[]>;
+/** Prepares pairs for the decision. Unlike a rule, a stage may read, wait, look ahead, or replace a source. */
+export type PairStage = (pairs: ZnodePairStream) => ZnodePairStream;
 export type ZnodeEntryStream = AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>;
 
 /** Reads a stream of batches one entry at a time. Only loading the next batch is asynchronous. */

@@ -44,6 +44,15 @@ export interface InitialAclPlan {
   readonly masked: boolean;
 }
 
+/** Which sequence counters a job keeps. */
+export interface CounterOptions {
+  readonly keepsCounters: boolean;
+  /** Whether the job keeps the counters in use on the znodes that it creates. */
+  readonly keepsCreatedCounters: boolean;
+  readonly maxCounterSteps?: number | undefined;
+  readonly session: SessionIdentities;
+}
+
 /** Why a znode is not written. */
 export interface NodeWriteRefusal {
   readonly reason: string;
@@ -73,7 +82,7 @@ export const DATA_EXPOSURE_REFUSAL: NodeWriteRefusal = {
  * case if the ACL may prevent the session from creating and deleting children. An empty container is never advanced.
  */
 export function findCounterBlockedByAcl(
-  { keepsCounters, session }: { readonly keepsCounters: boolean; readonly session: SessionIdentities },
+  { keepsCounters, session }: Pick<CounterOptions, 'keepsCounters' | 'session'>,
   { stat, kind, implied }: NodeRecord,
   acl: readonly Acl[] | null,
   hasChildren: boolean,
@@ -90,15 +99,7 @@ export function findCounterBlockedByAcl(
  * known yet whether the counter is in use, so this covers only a parent that needs a temporary ACL anyway.
  */
 export function findDefaultCounterBlockedByAcl(
-  {
-    keepsCreatedCounters,
-    session,
-    maxCounterSteps = MAX_DEFAULT_COUNTER_STEPS,
-  }: {
-    readonly keepsCreatedCounters: boolean;
-    readonly session: SessionIdentities;
-    readonly maxCounterSteps?: number | undefined;
-  },
+  { keepsCreatedCounters, session, maxCounterSteps = MAX_DEFAULT_COUNTER_STEPS }: Omit<CounterOptions, 'keepsCounters'>,
   { stat, implied }: NodeRecord,
   acl: readonly Acl[] | null,
   hasChildren: boolean,
@@ -197,6 +198,10 @@ export function wouldExposeValue(
   if (!data?.length || acl === null || current === null) return false;
   return addsReader(hasMaskedDigest(current) ? maskDigestHashes(acl) : acl, current);
 }
+
+/** Whether a new znode gets its ACL from its parent or from an option, instead of from its source. */
+export const inheritsAcl = (source: NodeRecord, copiesAcls: boolean): boolean =>
+  !copiesAcls || source.implied === true || source.defaultAcl === true;
 
 /** Returns the ACL that a source's entry gives to an existing znode, if any. */
 export function getStatedAcl(entry: ZnodeRecordOrSkippedEntry | null): readonly Acl[] | null {

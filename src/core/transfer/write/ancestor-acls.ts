@@ -14,11 +14,15 @@ import type { NodeWriteRefusal } from './acl-rules.ts';
 /** The ACL may be masked. It is null if the session may not read it. */
 type ParentAcl = readonly Acl[] | null;
 
-interface Ancestor {
-  readonly path: string;
+/** The ACL of a new znode's parent in the target, once the job has written that parent. */
+export interface ParentAcls {
   readonly acl: ParentAcl;
   /** The ACL that the job replaces. It stays if the user clears that row of a review. */
   readonly former?: ParentAcl | undefined;
+}
+
+interface Ancestor extends ParentAcls {
+  readonly path: string;
 }
 
 const UNKNOWN_PARENT_ACL: NodeWriteRefusal = {
@@ -33,20 +37,51 @@ const DISJOINT_ACLS: NodeWriteRefusal = {
     "cannot create this ancestor of the selected znodes. Its ACL in the source and its parent's ACL in the target have no permissions in common. Add this ancestor to the selection",
 };
 
+/** Whether `acl` may grant access that the parent does not. Digest users are compared by name. */
+export function isWiderThanParent({ acl: planned, former = planned }: ParentAcls, acl: readonly Acl[]): boolean {
+  return [...new Set([planned, former])].some(
+    (parent) =>
+      parent === null || (widensAccess(parent, acl) && widensAccess(maskDigestHashes(parent), maskDigestHashes(acl))),
+  );
+}
+
+/** Returns the permissions that the parent denies to everyone, if it is protected, and otherwise 0. */
+export const getProtectedPerms = ({ acl }: ParentAcls): number => Perms.ALL & ~getPublicPermsLimit(acl);
+
+/**
+ * Returns the ACL that a new znode inherits from its parent.
+ *
+ * @param limit The ACL that the znode has in the source. The result grants only access that both this ACL and the
+ *   parent's ACL grant.
+ */
+export function inheritParentAcl(
+  { acl: parent }: ParentAcls,
+  limit: ParentAcl,
+  identities: readonly Id[],
+  mayBeMasked: boolean,
+): { readonly acl: readonly Acl[] } | NodeWriteRefusal {
+  const inherited = inheritAcl(parent, identities);
+  const ceiling = inherited.kind === 'known' ? inherited.acl : parent;
+  if (ceiling === null) return UNKNOWN_PARENT_ACL;
+
+  let acl = ceiling;
+  if (limit !== null) acl = widensAccess(ceiling, limit) ? intersectAcls(ceiling, limit) : limit;
+  if (acl.length === 0) return hasMaskedDigest(ceiling) ? UNKNOWN_PARENT_ACL : DISJOINT_ACLS;
+  return hasMaskedDigest(acl) && !mayBeMasked ? UNKNOWN_PARENT_ACL : { acl };
+}
+
 /** Follows a depth-first walk. All paths are relative to the target's root. */
 export class AncestorAclTracker {
   readonly #reader: NodeReader;
   readonly #root: string;
-  readonly #identities: readonly Id[];
   readonly #stack: Ancestor[] = [];
   /** The ACLs of the parents that the walk does not provide. The key of the root's parent is null. */
   readonly #loaded = new Map<string | null, ParentAcl>();
 
   /** @param reader A reader that is configured to read ACLs. */
-  constructor(reader: NodeReader, root: string, identities: readonly Id[]) {
+  constructor(reader: NodeReader, root: string) {
     this.#reader = reader;
     this.#root = root;
-    this.#identities = identities;
   }
 
   /** Reads the parent ACLs that the next pairs need. Throws the same errors as `NodeReader.readMetadata`. */
@@ -75,38 +110,7 @@ export class AncestorAclTracker {
     this.#stack.push({ path, acl, former });
   }
 
-  /** Whether `acl` may grant access that the parent of the znode does not. Digest users are compared by name. */
-  isWiderThanParent(path: string, acl: readonly Acl[]): boolean {
-    const { acl: planned, former = planned } = this.#findParent(path);
-    return [...new Set([planned, former])].some(
-      (parent) =>
-        parent === null || (widensAccess(parent, acl) && widensAccess(maskDigestHashes(parent), maskDigestHashes(acl))),
-    );
-  }
-
-  /** Returns the permissions that the parent of a new znode denies to everyone, if it is protected, and otherwise 0. */
-  getProtectedPerms(path: string): number {
-    return Perms.ALL & ~getPublicPermsLimit(this.#findParent(path).acl);
-  }
-
-  /**
-   * Returns the ACL that a new znode inherits from its parent.
-   *
-   * @param limit The ACL that the znode has in the source. The result grants only access that both this ACL and the
-   *   parent's ACL grant.
-   */
-  inherit(path: string, limit: ParentAcl, mayBeMasked = false): { readonly acl: readonly Acl[] } | NodeWriteRefusal {
-    const parent = this.#findParent(path).acl;
-    const inherited = inheritAcl(parent, this.#identities);
-    const ceiling = inherited.kind === 'known' ? inherited.acl : parent;
-    if (ceiling === null) return UNKNOWN_PARENT_ACL;
-    let acl = ceiling;
-    if (limit !== null) acl = widensAccess(ceiling, limit) ? intersectAcls(ceiling, limit) : limit;
-    if (acl.length === 0) return hasMaskedDigest(ceiling) ? UNKNOWN_PARENT_ACL : DISJOINT_ACLS;
-    return hasMaskedDigest(acl) && !mayBeMasked ? UNKNOWN_PARENT_ACL : { acl };
-  }
-
-  #findParent(path: string): Omit<Ancestor, 'path'> {
+  findParent(path: string): ParentAcls {
     const parent = getRelativeParent(path);
     return this.#stack.findLast((each) => each.path === parent) ?? { acl: this.#loaded.get(parent) ?? null };
   }

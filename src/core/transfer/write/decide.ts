@@ -1,5 +1,5 @@
 /**
- * Decides what to do with one znode, given its desired state, its current state and the job's rules. It has no side
+ * Decides what to do with one znode, given its desired state, its current state and the job's options. It has no side
  * effects.
  */
 
@@ -28,7 +28,7 @@ export interface NodeWriteDecision {
   readonly review?: PreviewedWrite;
 }
 
-export interface WriteDecisionRules extends WriteOptions {
+export interface WriteDecisionOptions extends WriteOptions {
   readonly acl: boolean;
   /** Whether both the source and the target can distinguish container and TTL znodes from persistent znodes. */
   readonly kinds: boolean;
@@ -47,9 +47,9 @@ export function decideZnodeWriteAction(
   path: string,
   desired: ZnodeRecordOrSkippedEntry | null,
   current: ZnodeRecordOrSkippedEntry | null,
-  rules: WriteDecisionRules,
+  options: WriteDecisionOptions,
 ): NodeWriteDecision | null {
-  if (desired === null) return current === null || !rules.removeExtra ? null : decideForTargetOnly(current);
+  if (desired === null) return current === null || !options.removeExtra ? null : decideForTargetOnly(current);
   if (isSkippedEntry(desired))
     return desired.left === 'vanished' && current === null
       ? null
@@ -63,7 +63,7 @@ export function decideZnodeWriteAction(
     // create its children.
     return createSkipDecision(current.left, current.message, current.left !== 'unreadable');
   }
-  return decideForExisting(path, desired, current, rules);
+  return decideForExisting(path, desired, current, options);
 }
 
 function decideForTargetOnly(current: ZnodeRecordOrSkippedEntry): NodeWriteDecision {
@@ -77,17 +77,17 @@ function decideForExisting(
   path: string,
   desired: NodeRecord,
   current: NodeRecord,
-  rules: WriteDecisionRules,
+  options: WriteDecisionOptions,
 ): NodeWriteDecision {
   // An implied znode has no record in the source. It is only the ancestor of znodes that the source contains, so there
   // is nothing to compare.
   if (desired.implied === true) return createDecision('same');
   if (isEphemeralKind(current)) return createSkipDecision('kindDiffers', 'the target znode is ephemeral', true);
 
-  const overwrites = mayOverwrite(path, desired, current, rules);
+  const overwrites = mayOverwrite(path, desired, current, options);
   const comparison = compareNodeRecords(desired, current, {
-    kinds: rules.kinds,
-    acl: rules.acl,
+    kinds: options.kinds,
+    acl: options.acl,
     ignoresEmptyParents: !overwrites,
   });
   const { differences, hasHiddenAcl } = comparison;
@@ -97,20 +97,20 @@ function decideForExisting(
   if (differences.every((each) => each === 'kind')) return { ...details, action: 'leave' };
 
   // A hidden ACL cannot be copied or replaced. No policy could resolve such a conflict, so it does not stop the job.
-  if (hasHiddenAcl && !differences.includes('data') && rules.policy !== 'skip')
+  if (hasHiddenAcl && !differences.includes('data') && options.policy !== 'skip')
     return { ...details, action: 'leave', reason: 'aclMasked', message: HIDDEN_ACL_DIFFERS };
 
-  if (!overwrites) return decideForConflict(details, rules.policy);
+  if (!overwrites) return decideForConflict(details, options.policy);
   if (hasHiddenAcl && differences.includes('acl')) return decideToWriteDataOnly(details, desired, current);
   return { ...details, action: 'change' };
 }
 
 type DecisionDetails = Omit<NodeWriteDecision, 'action'>;
 
-function mayOverwrite(path: string, desired: NodeRecord, current: NodeRecord, rules: WriteDecisionRules): boolean {
-  if (rules.policy === 'overwrite') return true;
-  if (rules.policy === 'unchanged' && isUnchangedSinceExport(desired, current)) return true;
-  return rules.isOwnChange(path, current, desired);
+function mayOverwrite(path: string, desired: NodeRecord, current: NodeRecord, options: WriteDecisionOptions): boolean {
+  if (options.policy === 'overwrite') return true;
+  if (options.policy === 'unchanged' && isUnchangedSinceExport(desired, current)) return true;
+  return options.isOwnChange(path, current, desired);
 }
 
 /** Lists the differences, with the reason if one of them cannot be written. */
@@ -129,7 +129,7 @@ function describeComparison(
 }
 
 /** Decides for a znode that differs and must not be overwritten. */
-function decideForConflict(details: DecisionDetails, policy: WriteDecisionRules['policy']): NodeWriteDecision {
+function decideForConflict(details: DecisionDetails, policy: WriteDecisionOptions['policy']): NodeWriteDecision {
   if (policy === 'unchanged')
     return { ...details, action: 'leave', reason: 'changed', message: 'the znode has changed since the export' };
 

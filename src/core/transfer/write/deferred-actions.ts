@@ -62,7 +62,6 @@ export class DeferredWriteStack {
         message: null,
         kind: 'persistent',
         dataLength: 0,
-        exists: true,
       };
       const id = parseHexId(czxid);
       const before =

@@ -3,14 +3,13 @@
 import { listAuthenticatedIdentities, type SessionIdentities } from '../../model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { getRelativeParent, isInRelativeSubtree } from '../../model/relative-path.ts';
-import type { JobNodeResult } from '../api.ts';
+import type { TransferZnodeAction } from '../api.ts';
 import { compareNodeRecords } from '../record.ts';
 import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
 import { aclExposesData, getSessionPermissions, getStatedAcl } from './acl-rules.ts';
-import { addReportWarnings } from './node-reports.ts';
 import { blocksWritesToChildren } from './plan-change.ts';
-import type { NodeWriteStrategy, WriteStrategyResult } from './strategy.ts';
+import { addWarnings, isCreate, isReported, type CreateStep, type WriteRule, type ZnodeStep } from './step.ts';
 
 export type WritePermission = 'create' | 'delete' | 'write' | 'admin';
 /** Null if it is unknown. */
@@ -100,35 +99,31 @@ export class DeniedWritePredictor {
     return differences.includes('acl') ? 'admin' : null;
   }
 
-  adapt(strategy: NodeWriteStrategy): NodeWriteStrategy {
-    return {
-      ...strategy,
-      choose: (path, a, b, isOwnChange) => {
-        const choice = strategy.choose(path, a, b, isOwnChange);
-        const missing = choice && b && this.#findMissingPermission(choice, b);
-        return choice === null || missing === null
-          ? choice
-          : { ...choice, decision: this.#deny(choice.decision, missing) };
-      },
-      // The real job never sends a create that the strategy skips.
-      reviewCreate: (path, planned, want, acl, source) => {
-        const report = strategy.reviewCreate?.(path, planned, want, acl, source) ?? planned;
-        if (report.action !== 'create') return report;
-        if (this.#closedParents.has(getRelativeParent(path)) || this.#isDeniedByParent(source, 'create'))
-          return this.#deny(report, 'create');
+  /** Fails the writes that the server would deny. The real job never sends one that an earlier rule has skipped. */
+  readonly rule: WriteRule = (step) => {
+    if (isCreate(step)) return this.#checkCreate(step);
+    if (!isReported(step) || step.target === null) return step;
 
-        if (report.reason === 'aclMasked' && this.#denies(acl, 'create')) this.#closedParents.add(path);
-        const isUnknown = this.#options.isPreview && this.#parentAcls.get(source)?.[0] === null;
-        return addReportWarnings(report, isUnknown ? ['permissionUnknown'] : []);
-      },
-    };
+    const missing = this.#findMissingPermission(step, step.target);
+    return missing === null ? step : this.#deny(step, step.action, missing);
+  };
+
+  #checkCreate(step: CreateStep): ZnodeStep {
+    const { path, want, newAcl } = step;
+    if (this.#closedParents.has(getRelativeParent(path)) || this.#isDeniedByParent(want, 'create'))
+      return this.#deny(step, 'create', 'create');
+
+    if (step.reason === 'aclMasked' && this.#denies(newAcl.acl, 'create')) this.#closedParents.add(path);
+    const isUnknown = this.#options.isPreview && this.#parentAcls.get(want)?.[0] === null;
+    return isUnknown ? addWarnings(step, 'permissionUnknown') : step;
   }
 
-  #deny<Write extends Pick<JobNodeResult, 'action' | 'warnings'>>(write: Write, missing: WritePermission): Write {
-    if (this.#onlyWarns) return { ...write, warnings: [...(write.warnings ?? []), 'needsAuth'] };
+  #deny(step: ZnodeStep, plannedAction: TransferZnodeAction, missing: WritePermission): ZnodeStep {
+    if (this.#onlyWarns) return addWarnings(step, 'needsAuth');
+
     const object = missing === 'create' || missing === 'delete' ? 'its parent' : 'the znode';
     const message = `this session has no ${missing.toUpperCase()} permission on ${object}`;
-    return { ...write, action: 'fail', plannedAction: write.action, reason: 'NoAuth', message };
+    return { ...step, action: 'fail', plannedAction, reason: 'NoAuth', message, blocks: plannedAction === 'create' };
   }
 
   /**
@@ -153,10 +148,9 @@ export class DeniedWritePredictor {
   }
 
   #findMissingPermission(
-    { decision, want }: WriteStrategyResult,
+    { action, differences, want }: ZnodeStep,
     entry: ZnodeRecordOrSkippedEntry,
   ): WritePermission | null {
-    const { action, differences } = decision;
     if (action === 'remove') return this.#isDeniedByParent(entry, 'delete') ? 'delete' : null;
     const current = asNodeRecord(entry)?.acl ?? null;
     if (action !== 'change' || current === null) return null;

@@ -1,6 +1,5 @@
 /** Executes the write plan of a job and reports the results. */
 
-import { listAuthenticatedIdentities } from '../../model/acl-rights.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import { getKindFromStat } from '../../model/stat.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
@@ -25,6 +24,7 @@ import type { WritePlanStep } from './plan.ts';
 import type { PlannedDifferences } from './planned-differences.ts';
 import type { ReadTargetZnodeFn } from './planner-options.ts';
 import { TransferWritePlanner, type UncopiedNodeSummary } from './planner.ts';
+import type { WriteRule } from './step.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 import { TemporaryAclTracker } from './temporary-acls.ts';
 import { keepUnsavableZnodes } from './unsavable-znodes.ts';
@@ -34,13 +34,15 @@ import type { WideningGuard } from './widening-guard.ts';
 export interface ExecuteWritePlanOptions {
   readonly target: LiveSubtreeRef;
   readonly strategy: NodeWriteStrategy;
+  /** The rules that judge each step of the strategy, in this order. */
+  readonly rules: readonly WriteRule[];
   /** Whether znodes are created with the source's ACLs. */
   readonly acls: boolean;
   /** The checkpoint to resume from, or null for a new job. */
   readonly from: JobCheckpoint | null;
   /** Set for a job that copies znodes. */
   readonly counters?: SequenceCounterCopier;
-  /** Checks the new znodes. The strategy must have been adapted by it too. */
+  /** Reads ahead for its rules, which must be among `rules`. */
   readonly widening?: WideningGuard | undefined;
   readonly selection?: ReviewSelection | undefined;
   /** Whether the job's plan fits in one transaction. */
@@ -128,10 +130,10 @@ async function createPlanner(
   options: ExecuteWritePlanOptions,
   before: UndoBeforeImageStore | null,
 ): Promise<TransferWritePlanner> {
-  const { target, acls, from, counters } = options;
-  const strategy = run.options.isUndoable
-    ? keepUnsavableZnodes(options.strategy, run.hazards.below(target.path))
-    : options.strategy;
+  const { target, strategy, acls, from, counters } = options;
+  const rules = run.options.isUndoable
+    ? [...options.rules, keepUnsavableZnodes(run.hazards.below(target.path))]
+    : options.rules;
 
   const endpoint = run.endpoint(target);
   // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that
@@ -142,19 +144,11 @@ async function createPlanner(
       root: target.path,
       client: await endpoint.client(),
       strategy,
+      rules,
       acls,
       session,
-      keepsCounters: counters?.keeps === true,
-      keepsCreatedCounters: counters?.keepsCreated === true,
-      maxCounterSteps: counters?.maxSteps,
-      openAcl: !run.options.acl && run.options.openAcl === true,
-      newAcl: run.options.newAcl,
-      isForOtherLogin: run.options.savedPlan === 'saving',
-      ancestors: new AncestorAclTracker(
-        new NodeReader(endpoint, true),
-        target.path,
-        listAuthenticatedIdentities(session),
-      ),
+      ...(counters?.aclOptions ?? { keepsCounters: false, keepsCreatedCounters: false }),
+      ancestors: new AncestorAclTracker(new NodeReader(endpoint, true), target.path),
       widening: options.widening,
       juteMaxBuffer: endpoint.juteMaxBuffer,
       dryRun: run.options.dryRun,

@@ -5,8 +5,8 @@
 
 import type { JobNodeResult, LiveSubtreeRef, SubtreeRef } from '../api.ts';
 import type { TransferJobRun } from '../run.ts';
-import type { ZnodePairStream } from '../walk/pairs.ts';
-import type { NodeWriteStrategy } from './strategy.ts';
+import type { PairStage } from '../walk/pairs.ts';
+import type { WriteRule } from './step.ts';
 
 export interface ExtendedJob {
   /** The run of the job, or that of one of its plans. */
@@ -20,11 +20,11 @@ export interface ExtendedJob {
 
 export interface WritePassHooks {
   /** Sees the pairs before the strategy does, and may replace their sources. */
-  observe?(pairs: ZnodePairStream): ZnodePairStream;
-  /** Wraps the strategy inside all guards, so that a write which it drops raises no hazard. */
-  limit?(strategy: NodeWriteStrategy): NodeWriteStrategy;
-  /** Wraps the strategy like a guard. */
-  guard?(strategy: NodeWriteStrategy): NodeWriteStrategy;
+  readonly stage?: PairStage;
+  /** These rules precede all guards, so that a write which they drop raises no hazard. */
+  readonly limits?: readonly WriteRule[];
+  /** These rules are among the guards, and see the ACL of a new znode. */
+  readonly guards?: readonly WriteRule[];
   /** Sees each reported result, and may add details to it. */
   inspectResult?(item: JobNodeResult): JobNodeResult;
   /** Called after a complete pass. It may throw to end the job. */
@@ -42,18 +42,4 @@ declare module '../api.ts' {
     /** A command with extensions always plans before it writes. */
     readonly extensions?: readonly WriteExtension[] | undefined;
   }
-}
-
-/** Begins a pass of all extensions. Each one sees the results of those before it. */
-export function beginExtendedPass(extensions: readonly WriteExtension[], job: ExtendedJob): Required<WritePassHooks> {
-  const passes = extensions.map((extension) => extension.beginPass(job));
-  return {
-    observe: (pairs) => passes.reduce((stream, pass) => pass.observe?.(stream) ?? stream, pairs),
-    limit: (strategy) => passes.reduce((inner, pass) => pass.limit?.(inner) ?? inner, strategy),
-    guard: (strategy) => passes.reduce((inner, pass) => pass.guard?.(inner) ?? inner, strategy),
-    inspectResult: (item) => passes.reduce((result, pass) => pass.inspectResult?.(result) ?? result, item),
-    async finish() {
-      for (const pass of passes) await pass.finish?.();
-    },
-  };
 }

@@ -11,7 +11,7 @@ import { isEphemeralKind } from '../record.ts';
 import { asNodeRecord, isSkippedEntry } from '../source.ts';
 import { getZnodeEntryDataSize, type ZnodeEntryPair, type ZnodePairStream } from '../walk/pairs.ts';
 import { getSessionPermissions, getStatedAcl } from './acl-rules.ts';
-import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
+import { skipZnode, type WriteRule } from './step.ts';
 
 /** Beyond this size, the job reads both sides again instead of keeping the extra znodes in memory. */
 export const MAX_HELD_BYTES = 32 * 1024 * 1024;
@@ -90,15 +90,6 @@ export const KEPT_EXTRA_ZNODE = {
   message: 'extra znodes are deleted only after all other writes have succeeded',
 } as const;
 
-/** Makes a strategy report the extra znodes instead of deleting them. */
-export function keepExtraZnodes(strategy: NodeWriteStrategy): NodeWriteStrategy {
-  return {
-    ...strategy,
-    choose(path, a, b, isOwnChange) {
-      const choice = strategy.choose(path, a, b, isOwnChange);
-      return choice?.decision.action === 'remove'
-        ? skipZnode(KEPT_EXTRA_ZNODE.reason, KEPT_EXTRA_ZNODE.message, true)
-        : choice;
-    },
-  };
-}
+/** Reports the extra znodes instead of deleting them. */
+export const keepExtraZnodes: WriteRule = (step) =>
+  step.action === 'remove' ? skipZnode(step, KEPT_EXTRA_ZNODE.reason, KEPT_EXTRA_ZNODE.message, true) : step;

@@ -3,52 +3,50 @@
  * or create an open znode below a protected parent, unless the user agrees.
  */
 
-import type { Acl } from '../../model/acl.ts';
-import type { RaiseHazardFn } from '../hazard-gate.ts';
-import type { NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
 import { isPrivateAcl } from './acl-rules.ts';
-import { addReportWarnings } from './node-reports.ts';
-import type { NodeWriteStrategy } from './strategy.ts';
+import type { RuleContext } from './rule-context.ts';
+import { addWarnings, isCreate, type WriteRule, type ZnodeStep } from './step.ts';
 
-/** Whether everyone could read a private source znode under this ACL. An unknown ACL is no evidence of that. */
-const isPublishedBy = (source: NodeRecord, acl: readonly Acl[] | null): boolean =>
-  source.defaultAcl !== true && isPrivateAcl(source.acl) && acl !== null && !isPrivateAcl(acl);
+/** Whether everyone could read a private source znode after the step. An unknown ACL is no evidence of that. */
+function publishesValue({ want, newAcl, target }: ZnodeStep): boolean {
+  const acl = newAcl?.acl ?? asNodeRecord(target)?.acl ?? null;
+  return want !== null && want.defaultAcl !== true && isPrivateAcl(want.acl) && acl !== null && !isPrivateAcl(acl);
+}
+
+/** Whether the job's znodes keep their ACL, or get their parent's or a stated one. */
+const inheritsAcls = ({ run: { options } }: RuleContext): boolean => !options.acl && options.openAcl !== true;
 
 /** Guards a job whose new znodes get `world:anyone:cdrwa`. */
-export function guardOpenAcls(strategy: NodeWriteStrategy, raise: RaiseHazardFn): NodeWriteStrategy {
-  return {
-    ...strategy,
-    reviewCreate(path, planned, ...rest) {
-      const report = strategy.reviewCreate?.(path, planned, ...rest) ?? planned;
-      if (report.action === 'create' && report.warnings?.includes('widerThanParent')) raise('opensParent', path);
-      return report;
-    },
+export function guardOpenAcls({ run: { options }, raise }: RuleContext): WriteRule | undefined {
+  if (options.acl || options.openAcl !== true) return undefined;
+
+  return (step) => {
+    if (isCreate(step) && step.warnings?.includes('widerThanParent')) raise('opensParent', step.path);
+    return step;
   };
 }
 
-/** Guards a job whose znodes keep their ACL, or get their parent's or a stated one. */
-export function guardInheritedAcls(strategy: NodeWriteStrategy, raise: RaiseHazardFn): NodeWriteStrategy {
-  return {
-    ...strategy,
-    choose(path, a, b, isOwnChange) {
-      const choice = strategy.choose(path, a, b, isOwnChange);
-      if (choice?.decision.action !== 'change' || choice.want === null) return choice;
-      if (!isPublishedBy(choice.want, asNodeRecord(b)?.acl ?? null)) return choice;
+/** A review needs this warning for its token. `guardInheritedAcls` raises the hazard if the create remains. */
+export function warnAboutPublishedCreates(context: RuleContext): WriteRule | undefined {
+  if (!inheritsAcls(context)) return undefined;
 
-      raise('publishesValue', path);
-      const warnings = [...new Set([...(choice.decision.warnings ?? []), 'exposesValue' as const])];
-      return { ...choice, decision: { ...choice.decision, warnings } };
-    },
-    reviewCreate(path, planned, want, acl, source) {
-      const isPublished = isPublishedBy(source, acl);
-      const warned = isPublished ? addReportWarnings(planned, ['exposesValue']) : planned;
-      const report = strategy.reviewCreate?.(path, warned, want, acl, source) ?? warned;
-      if (report.action !== 'create') return report;
+  return (step) => (isCreate(step) && publishesValue(step) ? addWarnings(step, 'exposesValue') : step);
+}
 
-      if (isPublished) raise('publishesValue', path);
-      if (report.warnings?.includes('opensParent')) raise('opensParent', path);
-      return report;
-    },
+export function guardInheritedAcls(context: RuleContext): WriteRule | undefined {
+  if (!inheritsAcls(context)) return undefined;
+
+  const { raise } = context;
+  return (step) => {
+    if (isCreate(step)) {
+      if (publishesValue(step)) raise('publishesValue', step.path);
+      if (step.warnings?.includes('opensParent')) raise('opensParent', step.path);
+      return step;
+    }
+    if (step.action !== 'change' || !publishesValue(step)) return step;
+
+    raise('publishesValue', step.path);
+    return { ...step, warnings: [...new Set([...(step.warnings ?? []), 'exposesValue' as const])] };
   };
 }

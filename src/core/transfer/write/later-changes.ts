@@ -12,7 +12,7 @@ import type { LiveSubtreeRef } from '../api.ts';
 import type { OpenedSubtree } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
-import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
+import { skipZnode, type WriteRule } from './step.ts';
 
 const MAX_COMPARED_ZNODES = 8;
 
@@ -56,50 +56,47 @@ const hasLostNoChild = (stat: Stat): boolean => countDeletedChildren(stat) === (
 
 /**
  * Without versions, a difference may be the user's edit or another client's. Only a new child of a parent that has never
- * lost one is certain to revert nothing. The strategy throws UsageError BadOptions for any other create or update.
+ * lost one is certain to revert nothing. The rule throws UsageError BadOptions for any other create or update.
  */
-export function rejectPossibleReverts(strategy: NodeWriteStrategy, root: string): NodeWriteStrategy {
+export function rejectPossibleReverts(root: string): WriteRule {
   /** For each depth, the last znode that has lost no child. */
   const intactParents: string[] = [];
-  return {
-    ...strategy,
-    choose(path, a, b, isOwnChange) {
-      const choice = strategy.choose(path, a, b, isOwnChange);
-      const { action, reason } = choice?.decision ?? {};
-      const depth = splitRelativePath(path).length;
-      if (action === 'change' || reason === 'changed')
-        throw new UsageError('BadOptions', jobMessages.importWithoutVersions());
-      if (action === 'create' && intactParents[depth - 1] !== getRelativeParent(path))
-        throw new UsageError('BadOptions', jobMessages.importMayRecreate({ path: toAbsolutePath(root, path) }));
-      const now = getStat(b);
-      if (action === 'create' || (now !== null && hasLostNoChild(now))) intactParents[depth] = path;
-      return choice;
-    },
+
+  return (step) => {
+    const { path, action, reason } = step;
+    const depth = splitRelativePath(path).length;
+    if (action === 'change' || reason === 'changed')
+      throw new UsageError('BadOptions', jobMessages.importWithoutVersions());
+    if (action === 'create' && intactParents[depth - 1] !== getRelativeParent(path))
+      throw new UsageError('BadOptions', jobMessages.importMayRecreate({ path: toAbsolutePath(root, path) }));
+
+    const now = getStat(step.target);
+    if (action === 'create' || (now !== null && hasLostNoChild(now))) intactParents[depth] = path;
+    return step;
   };
 }
 
-/** Makes a strategy neither recreate the znodes that were deleted after `zxid`, nor delete those written after it. */
-export function keepLaterChanges(strategy: NodeWriteStrategy, zxid: bigint): NodeWriteStrategy {
+/** Neither recreates the znodes that were deleted after `zxid`, nor deletes those written after it. */
+export function keepLaterChanges(zxid: bigint): WriteRule {
   /** For each depth, the last znode that has lost no child. Its missing children are lines that the user has added. */
   const intactParents: string[] = [];
-  const skip = (verb: string, blocks: boolean) =>
-    skipZnode('changed', `the znode was ${verb} after the export`, blocks);
-  return {
-    ...strategy,
-    choose(path, a, b, isOwnChange) {
-      const choice = strategy.choose(path, a, b, isOwnChange);
-      const before = getStat(a);
-      const now = getStat(b);
-      const depth = splitRelativePath(path).length;
-      const action = choice?.decision.action;
-      if (action === 'remove' && now !== null && now.mzxid > zxid)
-        return skip(now.czxid > zxid ? 'created' : 'modified', false);
-      if (action === 'create' && before !== null && intactParents[depth - 1] !== getRelativeParent(path))
-        return skip('deleted', true);
-      const isIntact =
-        before !== null && now?.czxid === before.czxid && countDeletedChildren(now) === countDeletedChildren(before);
-      if (action === 'create' || isIntact) intactParents[depth] = path;
-      return choice;
-    },
+
+  return (step) => {
+    const { path, action } = step;
+    const before = getStat(step.source);
+    const now = getStat(step.target);
+    const depth = splitRelativePath(path).length;
+    const skip = (verb: string, blocks: boolean) =>
+      skipZnode(step, 'changed', `the znode was ${verb} after the export`, blocks);
+
+    if (action === 'remove' && now !== null && now.mzxid > zxid)
+      return skip(now.czxid > zxid ? 'created' : 'modified', false);
+    if (action === 'create' && before !== null && intactParents[depth - 1] !== getRelativeParent(path))
+      return skip('deleted', true);
+
+    const isIntact =
+      before !== null && now?.czxid === before.czxid && countDeletedChildren(now) === countDeletedChildren(before);
+    if (action === 'create' || isIntact) intactParents[depth] = path;
+    return step;
   };
 }

@@ -12,7 +12,6 @@ export const DEFAULT_SKIPPED_ZNODE_REPORT: NodeWriteReport = {
   message: null,
   kind: 'persistent',
   dataLength: 0,
-  exists: true,
 };
 
 export function toNodeWriteReport(
@@ -28,7 +27,6 @@ export function toNodeWriteReport(
     message,
     kind: record?.kind ?? 'persistent',
     dataLength,
-    exists: action !== 'create',
     warnings,
     review,
   };
@@ -42,13 +40,6 @@ export function createReportOnlyStep(
 ): NoRequestPlanStep {
   return { kind: 'note', relative, note, leftOut, silent };
 }
-
-export const SUBSTITUTE_ACL_REPORT: Pick<NodeWriteReport, 'reason' | 'message' | 'warnings'> = {
-  reason: 'aclMasked',
-  warnings: ['aclNotCopied'],
-  message:
-    "the source ACL is only partly known, so the znode was created with the known entries and this session's identities",
-};
 
 export const ACL_REPAIR_DECISION: NodeWriteDecision = {
   action: 'change',

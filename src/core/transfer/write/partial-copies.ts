@@ -14,7 +14,7 @@ import { asNodeRecord, isSkippedEntry } from '../source.ts';
 import type { SettingsCopier, SettingsRefusal } from '../values/ports.ts';
 import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
 import { wouldExposeValue } from './acl-rules.ts';
-import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
+import { addWarnings, skipZnode, type WriteRule } from './step.ts';
 
 const REFUSALS: Readonly<Record<SettingsRefusal | 'changed', string>> = {
   changed: 'the znode was deleted after the comparison',
@@ -30,7 +30,7 @@ interface PartialCopyDeps {
   /** The absolute paths of the source and the target. */
   readonly roots: readonly string[];
   readonly slicer: TimeSlicer;
-  /** Whether the job copies ACLs. Otherwise `IgnoredAclGuard` protects private values. */
+  /** Whether the job copies ACLs. Otherwise `guardInheritedAcls` protects private values. */
   readonly copiesAcls: boolean;
 }
 
@@ -72,20 +72,14 @@ export class PartialCopies {
     }
   }
 
-  adapt(strategy: NodeWriteStrategy): NodeWriteStrategy {
-    return {
-      ...strategy,
-      choose: (path, a, b, isOwnChange) => {
-        const choice = strategy.choose(path, a, b, isOwnChange);
-        const refusal = this.#refusals.get(path);
-        if (refusal !== undefined) return skipZnode(refusal, REFUSALS[refusal], b === null);
-        if (!this.#exposed.has(path) || !choice?.decision.differences.includes('data')) return choice;
+  /** Skips a znode whose selected part cannot be copied, and warns if its data gets more readers. */
+  readonly rule: WriteRule = (step) => {
+    const refusal = this.#refusals.get(step.path);
+    if (refusal !== undefined) return skipZnode(step, refusal, REFUSALS[refusal], step.target === null);
 
-        const warnings = [...(choice.decision.warnings ?? []), 'exposesValue' as const];
-        return { ...choice, decision: { ...choice.decision, warnings } };
-      },
-    };
-  }
+    const isExposed = this.#exposed.has(step.path) && step.differences.includes('data');
+    return isExposed ? addWarnings(step, 'exposesValue') : step;
+  };
 
   async #replaceSource(pair: ZnodeEntryPair): Promise<ZnodeEntryPair> {
     const { path } = pair;

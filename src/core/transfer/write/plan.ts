@@ -13,8 +13,6 @@ import type { VersionedAclWrite, NodeWriteOperation, JobWriteOutcome } from './p
 export interface NodeWriteReport extends Omit<JobNodeResult, 'path'> {
   /** In a dry run, the size of the data that the znode has before it is changed. */
   readonly previousDataLength?: number;
-  /** Whether the znode exists in the target. */
-  readonly exists: boolean;
 }
 
 /** A step for a znode that needs no request. */

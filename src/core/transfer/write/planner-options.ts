@@ -1,34 +1,24 @@
 /** The settings and dependencies of the write planner, which decides which writes an import or a copy needs. */
 
 import type { ZooKeeper } from '../../client/api.ts';
-import type { SessionIdentities } from '../../model/acl-rights.ts';
-import type { Acl } from '../../model/acl.ts';
 import type { UndoBeforeImageStore } from '../api.ts';
 import type { JobResumeLog } from '../job-log.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
 import type { ZnodeRecordOrSkippedEntry } from '../source.ts';
+import type { CounterOptions } from './acl-rules.ts';
 import type { AncestorAclTracker } from './ancestor-acls.ts';
+import type { WriteRule } from './step.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 import type { WideningGuard } from './widening-guard.ts';
 
-export interface WritePlannerOptions {
+export interface WritePlannerOptions extends CounterOptions {
   /** The absolute path of the target, without the chroot. */
   readonly root: string;
   readonly client: Pick<ZooKeeper, 'chroot'>;
   readonly strategy: NodeWriteStrategy;
+  readonly rules: readonly WriteRule[];
   /** Whether znodes are created with the source's ACLs. */
   readonly acls: boolean;
-  /** Whether new znodes get `world:anyone:cdrwa` instead of their parent's ACL (see JobOptions.openAcl). */
-  readonly openAcl: boolean;
-  /** See `JobOptions.newAcl`. */
-  readonly newAcl?: readonly Acl[] | undefined;
-  /** Set if the dry run saves a plan. The ACL of a new znode is then planned as this login sees it, even if masked. */
-  readonly isForOtherLogin?: boolean;
-  readonly keepsCounters: boolean;
-  /** Whether the job keeps the counters in use on the znodes that it creates. */
-  readonly keepsCreatedCounters: boolean;
-  readonly maxCounterSteps?: number | undefined;
-  readonly session: SessionIdentities;
   readonly ancestors: AncestorAclTracker;
   readonly widening?: WideningGuard | undefined;
   readonly juteMaxBuffer: number;

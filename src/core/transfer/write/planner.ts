@@ -1,13 +1,11 @@
 /**
- * Turns pairs of source and target znodes into ordered write steps. Parents are created before their children.
- * Deletions, and ACLs that would lock the session out, wait until the znode's subtree is done. Before a znode is
- * changed, its old state and the intent to write are saved to disk.
+ * Has the job's strategy and rules judge each pair of a source and a target znode, and orders the resulting writes.
+ * Parents are created before their children. Deletions, and ACLs that would lock the session out, wait until the
+ * znode's subtree is done. Before a znode is changed, its old state and the intent to write are saved to disk.
  */
 
-import { expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
-import { OPEN_ACL } from '../../model/acl.ts';
+import { invariant } from '../../base/invariant.ts';
 import type { UsageError } from '../../model/errors.ts';
-import { getPublicPerms } from '../../model/public-access.ts';
 import { getSkipRule } from '../../model/skip-reasons.ts';
 import type { ZnodeBeforeImage } from '../api.ts';
 import { createWriteIntent, type DeferredNodeAction, type JobWriteIntent } from '../job-log.ts';
@@ -15,14 +13,7 @@ import { toAbsolutePath, isInRelativeSubtree } from '../../model/relative-path.t
 import { isEphemeralKind, type NodeRecord } from '../record.ts';
 import { asNodeRecord, isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
-import {
-  chooseInitialAcl,
-  findCounterBlockedByAcl,
-  findDefaultCounterBlockedByAcl,
-  hasTemporaryAcl,
-  type InitialAclPlan,
-  type NodeWriteRefusal,
-} from './acl-rules.ts';
+import { findCounterBlockedByAcl, findDefaultCounterBlockedByAcl, hasTemporaryAcl, inheritsAcl } from './acl-rules.ts';
 import { findAclWarnings } from './acl-warnings.ts';
 import {
   createBeforeImages,
@@ -32,7 +23,6 @@ import {
 } from './before-images.ts';
 import { createConflictError, type NodeWriteDecision } from './decide.ts';
 import {
-  SUBSTITUTE_ACL_REPORT,
   toNodeWriteReport,
   createReportOnlyStep,
   ACL_REPAIR_DECISION,
@@ -47,6 +37,16 @@ import type { WritePlannerOptions } from './planner-options.ts';
 import { DeferredWriteStack, toBlockedRemovalReport, type DeferredWrite } from './deferred-actions.ts';
 import { toRecordWithAssumedData, toUnreadableNodeRecord } from './recheck.ts';
 import { ANY_VERSION, computeWriteRequestBytes, type NodeWriteOperation } from './perform-write.ts';
+import {
+  applyRules,
+  ignoreZnode,
+  isCreate,
+  isReported,
+  type CreateStep,
+  type NewZnodeAcl,
+  type PairedZnode,
+  type ZnodeStep,
+} from './step.ts';
 import { createWriteStep } from './write-step.ts';
 
 const CHECKPOINT_INTERVAL_NODES = 500;
@@ -112,10 +112,6 @@ export class TransferWritePlanner {
     }
   }
 
-  #inheritsAcl(want: NodeRecord): boolean {
-    return !this.#options.acls || want.implied === true || want.defaultAcl === true;
-  }
-
   get #tracksParents(): boolean {
     return !this.#options.strategy.childrenFirst;
   }
@@ -146,7 +142,7 @@ export class TransferWritePlanner {
   }
 
   #plan(out: Batch, pair: ZnodeEntryPair, next: ZnodeEntryPair | null): void {
-    const { path, a } = pair;
+    const { path } = pair;
     this.#pop(out, path);
     if (pair.b !== null) this.#stack.visit(path);
     this.#options.ancestors.visit(pair);
@@ -157,7 +153,9 @@ export class TransferWritePlanner {
     } else {
       this.#skipBelow = null;
       const hasChildren = next !== null && isInRelativeSubtree(next.path, path);
-      this.#decide(out, { path, a, b: this.#assumeOwn(pair) }, hasChildren);
+      const target = this.#assumeOwn(pair);
+      const parentAcls = target === null ? this.#options.ancestors.findParent(path) : null;
+      this.#decide(out, { path, source: pair.a, target, hasChildren, parentAcls, isOwnChange: false });
     }
     if (this.#options.dryRun) this.#countUncopied(pair, out.steps.slice(before));
     // Never checkpoint inside a skipped subtree, because a resumed job would not skip the rest of that subtree.
@@ -167,26 +165,36 @@ export class TransferWritePlanner {
     out.steps.push({ kind: 'mark', at: path, postponed: this.#stack.toCheckpointState() });
   }
 
-  #decide(out: Batch, { path, a, b }: ZnodeEntryPair, hasChildren: boolean): void {
-    const { strategy, root, acls, session } = this.#options;
-    let choice = strategy.choose(path, a, b, false);
-    if (choice === null) return;
+  #decide(out: Batch, znode: PairedZnode): void {
+    const step = this.#repairTemporaryAcl(out, this.#judge(znode));
+    if (!isReported(step)) return;
 
-    const { want } = choice;
-    const now = b !== null && isSkippedEntry(b) ? toUnreadableNodeRecord(b) : b;
-    const carried = acls && want !== null && !want.aclMasked && !this.#inheritsAcl(want) ? want.acl : null;
-    const mayRepair = choice.decision.action !== 'change' && want !== null && now !== null && carried !== null;
-    if (mayRepair && hasTemporaryAcl(now, carried, session)) {
-      // An interrupted job left this temporary ACL, so always replace it. The conflict policy applies only to the data.
-      this.#change(out, path, toNodeWriteReport(ACL_REPAIR_DECISION, want), want, now, hasChildren);
-      choice = strategy.choose(path, a, b !== null && isSkippedEntry(b) ? b : { ...now, acl: carried }, false);
-      if (choice === null || choice.decision.action === 'same') return;
-    }
+    if (step.stops) this.stopped = createConflictError(toAbsolutePath(this.#options.root, step.path), step.differences);
+    if (step.blocks) this.#skipBelow = step.path;
+    this.#act(out, step);
+  }
 
-    const { decision } = choice;
-    if (decision.stops) this.stopped = createConflictError(toAbsolutePath(root, path), decision.differences);
-    if (decision.blocks) this.#skipBelow = path;
-    this.#act(out, { path, a, b }, decision, want, hasChildren);
+  #judge(znode: PairedZnode): ZnodeStep {
+    return applyRules(this.#options.strategy.decide(znode), this.#options.rules);
+  }
+
+  /**
+   * Always replaces a temporary ACL that an interrupted job has left. The conflict policy applies only to the data.
+   *
+   * @returns The step that remains.
+   */
+  #repairTemporaryAcl(out: Batch, step: ZnodeStep): ZnodeStep {
+    const { acls, session } = this.#options;
+    const { path, want, target, hasChildren } = step;
+    if (step.action === 'change' || want === null || target === null) return step;
+
+    const now = isSkippedEntry(target) ? toUnreadableNodeRecord(target) : target;
+    const carried = want.aclMasked || inheritsAcl(want, acls) ? null : want.acl;
+    if (carried === null || !hasTemporaryAcl(now, carried, session)) return step;
+
+    this.#change(out, path, toNodeWriteReport(ACL_REPAIR_DECISION, want), want, now, hasChildren);
+    const rest = this.#judge({ ...step, target: isSkippedEntry(target) ? target : { ...now, acl: carried } });
+    return rest.action === 'same' ? ignoreZnode(step) : { ...rest, target, want };
   }
 
   #countUncopied({ path, a }: ZnodeEntryPair, steps: readonly WritePlanStep[]): void {
@@ -206,24 +214,20 @@ export class TransferWritePlanner {
     return assumed !== null && this.#options.log.isOwnChange(path, assumed, a) ? assumed : b;
   }
 
-  #act(
-    out: Batch,
-    { path: relative, a, b }: ZnodeEntryPair,
-    decision: NodeWriteDecision,
-    want: NodeRecord | null,
-    hasChildren: boolean,
-  ): void {
-    const now = asNodeRecord(b);
-    const note = toNodeWriteReport(decision, want ?? now);
-    const { action } = decision;
-    if (action === 'remove' && b !== null) this.#remove(out, relative, note, b, asNodeRecord(a)?.write !== undefined);
-    else if (action === 'create' && want !== null) this.#create(out, relative, note, want, hasChildren);
+  #act(out: Batch, step: ZnodeStep & NodeWriteDecision): void {
+    const { path, action, want, source, target } = step;
+    const now = asNodeRecord(target);
+    const note = toNodeWriteReport(step, want ?? now);
+    if (action === 'remove' && target !== null)
+      this.#remove(out, path, note, target, asNodeRecord(source)?.write !== undefined);
+    else if (isCreate(step)) this.#create(out, note, step);
     else if (action === 'change' && want !== null && now !== null)
-      this.#change(out, relative, note, want, now, hasChildren);
+      this.#change(out, path, note, want, now, step.hasChildren);
     else {
+      invariant(action !== 'create', 'a rule has left a create without an ACL');
       if (action !== 'same') this.#stack.blockAll(note.reason);
       const isLeftOut = action === 'leave' && getSkipRule(note.reason).isByRule === true;
-      out.steps.push(createReportOnlyStep(relative, note, isLeftOut, false));
+      out.steps.push(createReportOnlyStep(path, note, isLeftOut, false));
     }
   }
 
@@ -266,96 +270,37 @@ export class TransferWritePlanner {
     });
   }
 
-  #create(out: Batch, relative: string, planned: NodeWriteReport, source: NodeRecord, hasChildren: boolean): void {
-    const { ancestors, session, dryRun, strategy, widening, isForOtherLogin } = this.#options;
-    widening?.checkCreate(relative, source, ancestors);
+  #create(out: Batch, note: NodeWriteReport, { path, want: source, newAcl }: CreateStep): void {
+    const { acl, temporary, isDefault } = newAcl;
+    const want: NodeRecord = isDefault ? { ...source, acl, defaultAcl: true } : source;
+    const act: NodeCreateOperation = { kind: 'create', want, acl: temporary ?? acl };
+    if (this.#isTooBig(out, path, note, act)) return;
 
-    const wanted = this.#chooseFinalAcl(relative, source);
-    if ('reason' in wanted) return this.#fail(out, relative, { ...planned, action: 'fail', ...wanted });
-
-    const counter =
-      findCounterBlockedByAcl(this.#options, source, wanted.acl, hasChildren) ??
-      findDefaultCounterBlockedByAcl(this.#options, source, wanted.acl, hasChildren);
-    const grant =
-      isForOtherLogin && wanted.acl !== null
-        ? { acl: wanted.acl, final: null, masked: false }
-        : chooseInitialAcl(wanted, hasChildren, session, counter !== undefined);
-    if ('reason' in grant) return this.#fail(out, relative, { ...planned, action: 'fail', ...grant });
-
-    const acl = grant.final ?? grant.acl;
-    // Mark an inherited or substitute ACL as a default. If another client creates the znode first, its ACL then stays.
-    const want: NodeRecord = this.#inheritsAcl(source) || grant.masked ? { ...source, acl, defaultAcl: true } : source;
-    const act: NodeCreateOperation = { kind: 'create', want, acl: grant.acl };
-
-    const report = this.#addAclWarnings(relative, planned, source, grant);
-    const note = strategy.reviewCreate?.(relative, report, want, acl, source) ?? report;
-    if (note.action !== 'create') return this.#fail(out, relative, note);
-    if (this.#isTooBig(out, relative, note, act)) return;
-
-    ancestors.set(relative, acl);
-    if (dryRun)
-      out.steps.push(createReportOnlyStep(relative, grant.final ? excludeFromMulti(note) : note, false, false));
-    else this.#addCreateSteps(out, relative, note, act, grant.final, counter);
+    this.#options.ancestors.set(path, acl);
+    if (this.#options.dryRun)
+      out.steps.push(createReportOnlyStep(path, temporary ? excludeFromMulti(note) : note, false, false));
+    else this.#addCreateSteps(out, path, note, act, newAcl);
   }
 
-  /** Returns the ACL that a new znode should end up with: the open or stated ACL, an inherited one, or that of the source. */
-  #chooseFinalAcl(relative: string, source: NodeRecord): Pick<NodeRecord, 'acl' | 'aclMasked'> | NodeWriteRefusal {
-    const { acls, openAcl, newAcl, ancestors } = this.#options;
-    if (openAcl || newAcl) return { acl: newAcl ?? OPEN_ACL, aclMasked: false };
-    if (!this.#inheritsAcl(source)) return source;
-
-    const limit = acls && source.defaultAcl !== true ? source.acl : null;
-    const inherited = ancestors.inherit(relative, limit, this.#options.isForOtherLogin);
-    return 'reason' in inherited ? inherited : { aclMasked: false, ...inherited };
-  }
-
-  /** Adds the warnings about the ACL of a new znode to its report. */
-  #addAclWarnings(
-    relative: string,
-    planned: NodeWriteReport,
-    source: NodeRecord,
-    grant: InitialAclPlan,
-  ): NodeWriteReport {
-    const { openAcl, newAcl, ancestors, session } = this.#options;
-    const acl = grant.final ?? grant.acl;
-    const warnings = this.#options.isForOtherLogin ? [] : findAclWarnings(null, acl, session);
-
-    // A substitute ACL has its own warning, so it counts only if the ACL of the source is wider too.
-    const compared = grant.masked && source.acl !== null ? [acl, source.acl] : [acl];
-    const isWiderThanParent = openAcl
-      ? ancestors.getProtectedPerms(relative) !== 0
-      : compared.every((each) => ancestors.isWiderThanParent(relative, expandAuthSchemeAclEntries(each, session)));
-    if (isWiderThanParent) warnings.push('widerThanParent');
-    if (newAcl && (getPublicPerms(newAcl) & ancestors.getProtectedPerms(relative)) !== 0) warnings.push('opensParent');
-
-    return addReportWarnings(grant.masked ? { ...planned, ...SUBSTITUTE_ACL_REPORT } : planned, warnings);
-  }
-
-  /**
-   * Plans the request that creates a znode.
-   *
-   * @param finalAcl Null if the znode is created with its final ACL. Otherwise it is set once the subtree is done.
-   * @param counter The sequence counter that must be reached before `finalAcl` is set.
-   */
+  /** Plans the request that creates a znode. A temporary ACL is replaced once the subtree is done. */
   #addCreateSteps(
     out: Batch,
     relative: string,
     note: NodeWriteReport,
     act: NodeCreateOperation,
-    finalAcl: InitialAclPlan['final'],
-    counter: number | undefined,
+    { acl, temporary, counter }: NewZnodeAcl,
   ): void {
     const { root, before, tools } = this.#options;
     if (before?.isArchive === true)
       out.images.push(createNewZnodeJournalEntry(tools, toAbsolutePath(root, relative), act.want, null));
 
-    if (finalAcl !== null) {
+    if (temporary !== null) {
       out.touches.push(createWriteIntent(relative, null));
-      const setFinalAcl = { relative, act: 'setAcl', version: 0, acl: finalAcl, counter } as const;
+      const setFinalAcl = { relative, act: 'setAcl', version: 0, acl, counter } as const;
       this.#stack.push({ ...setFinalAcl, before: null, note, second: true, blocked: false });
     }
 
-    const role = finalAcl === null ? {} : { leads: true, finalAcl: { value: finalAcl, aversion: 0 } };
+    const role = temporary === null ? {} : { leads: true, finalAcl: { value: acl, aversion: 0 } };
     out.steps.push(createWriteStep(this.#options, relative, act, note, null, { ...role, free: this.#stack.isEmpty }));
   }
 
@@ -417,20 +362,18 @@ export class TransferWritePlanner {
     out.steps.push(createWriteStep(this.#options, relative, first, note, now, { leads: postponed !== null, finalAcl }));
   }
 
+  /** Fails a write that the server would not accept, and skips the descendants of a znode that stays missing. */
   #isTooBig(out: Batch, relative: string, note: NodeWriteReport, act: NodeWriteOperation): boolean {
     const { client, root, juteMaxBuffer } = this.#options;
     const bytes = computeWriteRequestBytes(`${client.chroot}${toAbsolutePath(root, relative)}`, act);
     if (bytes <= juteMaxBuffer) return false;
     const message = `the request (${bytes} bytes) exceeds the target's jute.maxbuffer of ${juteMaxBuffer} bytes`;
-    this.#fail(out, relative, { ...note, action: 'fail', reason: 'tooBig', message });
-    return true;
-  }
-
-  /** Reports a znode that is not written. If the znode does not exist, its descendants are skipped too. */
-  #fail(out: Batch, relative: string, note: NodeWriteReport): void {
+    out.steps.push(
+      createReportOnlyStep(relative, { ...note, action: 'fail', reason: 'tooBig', message }, false, false),
+    );
     this.#stack.blockAll();
-    if (!note.exists) this.#skipBelow = relative;
-    out.steps.push(createReportOnlyStep(relative, note, note.reason === 'aclNotStated', false));
+    if (act.kind === 'create') this.#skipBelow = relative;
+    return true;
   }
 
   /** Plans the deferred actions of znodes whose subtrees are finished. `path` is null when the traversal ends. */

@@ -6,7 +6,8 @@ import { aclExposesData } from './acl-rules.ts';
 import type { NodeWriteDecision } from './decide.ts';
 import type { WriteStep } from './plan.ts';
 import type { NodeWriteOperation } from './perform-write.ts';
-import type { NodeWriteStrategy } from './strategy.ts';
+import type { WritePlannerOptions } from './planner-options.ts';
+import { applyRules, isReported } from './step.ts';
 
 export interface ReplannedWrite {
   readonly decision: NodeWriteDecision | null;
@@ -19,28 +20,28 @@ export interface ReplannedWrite {
  * @param ours Whether a request from this job may have caused that change.
  */
 export function replanWrite(
-  strategy: NodeWriteStrategy,
+  { strategy, rules }: Pick<WritePlannerOptions, 'strategy' | 'rules'>,
   step: WriteStep,
   now: ZnodeRecordOrSkippedEntry | null,
   ours: boolean,
 ): ReplannedWrite {
   const { act } = step;
   const current = asNodeRecord(now);
-  const want = strategy.childrenFirst ? null : buildWantedRecord(step, current);
-  const choice = strategy.choose(step.relative, want, now, ours);
-  if (choice === null) return { decision: null, act: null };
+  const source = strategy.childrenFirst ? null : buildWantedRecord(step, current);
+  const znode = { path: step.relative, source, target: now, hasChildren: false, parentAcls: null, isOwnChange: ours };
+  const decision = applyRules(strategy.decide(znode), rules);
+  if (!isReported(decision)) return { decision: null, act: null };
 
-  const { decision } = choice;
   if (decision.action === 'create' && act.kind === 'create') return { decision, act };
   if (decision.action === 'create' && act.kind === 'change') {
     const message = 'the znode was deleted during the job';
     return { decision: { ...decision, action: 'leave', reason: 'changed', message }, act: null };
   }
-  if (decision.action !== 'change' || current?.stat == null || choice.want === null) return { decision, act: null };
+  if (decision.action !== 'change' || current?.stat == null || decision.want === null) return { decision, act: null };
 
   const { version, aversion } = current.stat;
-  const acl = decision.differences.includes('acl') ? choice.want.acl : null;
-  const data = decision.differences.includes('data') ? { value: choice.want.data, version } : null;
+  const acl = decision.differences.includes('acl') ? decision.want.acl : null;
+  const data = decision.differences.includes('data') ? { value: decision.want.data, version } : null;
   const aclFirst = data !== null && acl !== null && current.acl !== null && aclExposesData(current.acl, acl);
   const aclWrite = acl === null ? null : { value: acl, aversion };
   return { decision, act: { kind: 'change', data, acl: aclWrite, aclFirst, previousAcl: current.acl } };

@@ -11,16 +11,15 @@ import { SiblingTracker } from '../sibling-tracker.ts';
 import { asNodeRecord } from '../source.ts';
 import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
 import { listZnodeVersions } from './before-images.ts';
-import type { NodeWriteDecision } from './decide.ts';
-import type { NodeWriteStrategy } from './strategy.ts';
+import { addWarnings, overwritesData, type WriteRule, type ZnodeStep } from './step.ts';
 
 type ReviewedSpec = Pick<
   Extract<JobSpec, { kind: 'write' }>,
   'from' | 'to' | 'mappings' | 'compareValues' | 'listsVersions'
 >;
 
-const writesData = ({ action, differences }: NodeWriteDecision): boolean =>
-  action === 'create' || action === 'remove' || (action === 'change' && differences.includes('data'));
+const writesData = (step: ZnodeStep): boolean =>
+  step.action === 'create' || step.action === 'remove' || overwritesData(step);
 
 export class ReviewedValues {
   readonly #spec: ReviewedSpec;
@@ -42,27 +41,15 @@ export class ReviewedValues {
     }
   }
 
-  adapt(strategy: NodeWriteStrategy): NodeWriteStrategy {
-    return {
-      ...strategy,
-      choose: (path, a, b, isOwnChange) => {
-        const choice = strategy.choose(path, a, b, isOwnChange);
-        if (choice === null) return null;
+  readonly rule: WriteRule = (step) => {
+    const values = writesData(step) ? this.#details.get(step.path) : undefined;
+    const warned = values?.marked ? addWarnings(step, 'changesMarked') : step;
+    if (step.review === undefined) return warned;
 
-        const { decision } = choice;
-        const values = writesData(decision) ? this.#details.get(path) : undefined;
-        const needsVersions = this.#spec.listsVersions ?? values?.settings;
-        const versions = needsVersions && listZnodeVersions(asNodeRecord(a), asNodeRecord(b));
-        const review = decision.review && {
-          ...decision.review,
-          ...(values && { values }),
-          ...(versions && { versions }),
-        };
-        const warnings = values?.marked && [...(decision.warnings ?? []), 'changesMarked' as const];
-        return { ...choice, decision: { ...decision, ...(review && { review }), ...(warnings && { warnings }) } };
-      },
-    };
-  }
+    const needsVersions = this.#spec.listsVersions ?? values?.settings;
+    const versions = needsVersions && listZnodeVersions(asNodeRecord(step.source), asNodeRecord(step.target));
+    return { ...warned, review: { ...step.review, ...(values && { values }), ...(versions && { versions }) } };
+  };
 
   async #inspect(pair: ZnodeEntryPair): Promise<void> {
     const { from, to, mappings, compareValues } = this.#spec;

@@ -1,46 +1,22 @@
-/** Defines what each kind of writing job does with a znode. The rest of the write pipeline is the same for all jobs. */
+/** Defines what each kind of writing job proposes for a znode. The rest of the write path is the same for all jobs. */
 
 import { toCanonicalAclKey, applyAclChange, expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
-import type { SkipReason } from '../../model/skip-reasons.ts';
-import type { NodeRecord } from '../record.ts';
-import { asNodeRecord, isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { asNodeRecord, isSkippedEntry, type SkippedNodeEntry } from '../source.ts';
 import type { LargeValueReader } from '../walk/node-reader.ts';
 import {
   decideZnodeWriteAction,
   createDecision,
   createSkipDecision,
   type NodeWriteDecision,
-  type WriteDecisionRules,
+  type WriteDecisionOptions,
 } from './decide.ts';
-import type { NodeWriteReport } from './plan.ts';
-
-export interface WriteStrategyResult {
-  readonly decision: NodeWriteDecision;
-  /** The desired state of the znode. Null if it should not exist or is not written. */
-  readonly want: NodeRecord | null;
-}
+import { ignoreZnode, skipZnode, toStep, type PairedZnode, type ZnodeStep } from './step.ts';
 
 export interface NodeWriteStrategy {
-  /**
-   * Decides what to do with a znode, given its source entry `a` and its target entry `b`. Returns null if there is
-   * nothing to do or report.
-   */
-  choose(
-    path: string,
-    a: ZnodeRecordOrSkippedEntry | null,
-    b: ZnodeRecordOrSkippedEntry | null,
-    isOwnChange: boolean,
-  ): WriteStrategyResult | null;
-  /** Lets a review describe or veto a create, once the planner has chosen the znode's final ACL. */
-  reviewCreate?(
-    path: string,
-    report: NodeWriteReport,
-    want: NodeRecord,
-    acl: readonly Acl[],
-    source: NodeRecord,
-  ): NodeWriteReport;
+  /** Proposes the step of a znode, which the job's rules then judge. */
+  decide(znode: PairedZnode): ZnodeStep;
   /** Whether a znode is changed only after all its descendants are complete. */
   readonly childrenFirst: boolean;
   /** Whether the job reads the data of the target znodes. */
@@ -50,21 +26,30 @@ export interface NodeWriteStrategy {
   readonly acl: boolean;
 }
 
-export const skipZnode = (reason: SkipReason, message: string | null, blocks: boolean): WriteStrategyResult => ({
-  decision: createSkipDecision(reason, message, blocks),
-  want: null,
-});
+/** Returns the step that gives the target the state `desired`, by the job's policy. */
+export function decideCopy(
+  znode: PairedZnode,
+  desired: PairedZnode['source'],
+  options: WriteDecisionOptions,
+): ZnodeStep {
+  const applied = znode.isOwnChange ? { ...options, isOwnChange: () => true } : options;
+  return toStep(znode, decideZnodeWriteAction(znode.path, desired, znode.target, applied), asNodeRecord(desired));
+}
 
-/** Creates the strategy that makes the target match the source. */
-export function createCopyStrategy(rules: WriteDecisionRules): NodeWriteStrategy {
+/**
+ * Creates the strategy that makes the target match the source.
+ *
+ * @param lacksNullData Whether the source stores null as an empty value, which then matches null in the target.
+ */
+export function createCopyStrategy(options: WriteDecisionOptions, lacksNullData: boolean): NodeWriteStrategy {
   return {
     childrenFirst: false,
     data: true,
-    acl: rules.acl,
-    choose(path, a, b, isOwnChange) {
-      const decision = decideZnodeWriteAction(path, a, b, isOwnChange ? { ...rules, isOwnChange: () => true } : rules);
-      if (decision === null) return null;
-      return { decision, want: asNodeRecord(a) };
+    acl: options.acl,
+    decide(znode) {
+      const source = asNodeRecord(znode.source);
+      const mayBeNull = lacksNullData && source?.data?.length === 0 && asNodeRecord(znode.target)?.data === null;
+      return decideCopy(znode, mayBeNull ? { ...source, data: null } : znode.source, options);
     },
   };
 }
@@ -83,11 +68,13 @@ export function createDeleteStrategy(ephemerals: boolean, isJournaled: boolean):
     childrenFirst: true,
     data: isJournaled,
     acl: isJournaled,
-    choose(path, _a, b) {
-      if (b === null || (isSkippedEntry(b) && b.left === 'vanished')) return null;
-      if (b.kind === 'ephemeral' && !ephemerals) return skipZnode('ephemeral', null, true);
-      if (isSkippedEntry(b)) return { decision: decideUnreadableRemoval(b, ephemerals || path === ''), want: null };
-      return { decision: createDecision('remove'), want: null };
+    decide(znode) {
+      const { path, target } = znode;
+      if (target === null || (isSkippedEntry(target) && target.left === 'vanished')) return ignoreZnode(znode);
+      if (target.kind === 'ephemeral' && !ephemerals) return skipZnode(znode, 'ephemeral', null, true);
+      if (isSkippedEntry(target))
+        return toStep(znode, decideUnreadableRemoval(target, ephemerals || path === ''), null);
+      return toStep(znode, createDecision('remove'), null);
     },
   };
 }
@@ -131,33 +118,31 @@ export function createAclChangeStrategy(
     childrenFirst: true,
     data: false,
     acl: true,
-    choose(_path, _a, b) {
-      if (b === null || (isSkippedEntry(b) && b.left === 'vanished')) return null;
-      if (isSkippedEntry(b)) return skipZnode(b.left, b.message, false);
-      if (b.acl === null || b.aclMasked) {
+    decide(znode) {
+      const { target } = znode;
+      const fail = (reason: string, message: string) =>
+        toStep(znode, { ...createDecision('fail'), reason, message }, null);
+
+      if (target === null || (isSkippedEntry(target) && target.left === 'vanished')) return ignoreZnode(znode);
+      if (isSkippedEntry(target)) return skipZnode(znode, target.left, target.message, false);
+      if (target.acl === null || target.aclMasked) {
         const message = 'the ACL cannot be read in full, because this session does not have ADMIN permission';
-        return skipZnode('aclMasked', message, false);
+        return skipZnode(znode, 'aclMasked', message, false);
       }
-      const wanted = applyAclChange(b.acl, acl, mode);
-      if (wanted === null) {
-        return {
-          decision: { ...createDecision('fail'), reason: 'InvalidAcl', message: 'the resulting ACL would be empty' },
-          want: null,
-        };
-      }
-      const same =
-        toCanonicalAclKey(knowsAllLogins(session) ? expandAuthSchemeAclEntries(wanted, session) : wanted) ===
-        toCanonicalAclKey(b.acl);
-      if (!same && hasMaskedDigest(wanted)) {
-        const message = 'the new ACL contains a masked digest (user:x). Enter the full hash instead';
-        return { decision: { ...createDecision('fail'), reason: 'aclMasked', message }, want: null };
-      }
-      if (!same && approved?.has(toCanonicalAclKey(b.acl)) === false)
-        return skipZnode('aclChanged', 'the current ACL of the znode was not included in the preview', false);
-      return {
-        decision: same ? createDecision('same') : { ...createDecision('change'), differences: ['acl'] },
-        want: { ...b, acl: wanted },
-      };
+
+      const wanted = applyAclChange(target.acl, acl, mode);
+      if (wanted === null) return fail('InvalidAcl', 'the resulting ACL would be empty');
+
+      const want = { ...target, acl: wanted };
+      const currentKey = toCanonicalAclKey(target.acl);
+      const stored = knowsAllLogins(session) ? expandAuthSchemeAclEntries(wanted, session) : wanted;
+      if (toCanonicalAclKey(stored) === currentKey) return toStep(znode, createDecision('same'), want);
+
+      if (hasMaskedDigest(wanted))
+        return fail('aclMasked', 'the new ACL contains a masked digest (user:x). Enter the full hash instead');
+      if (approved?.has(currentKey) === false)
+        return skipZnode(znode, 'aclChanged', 'the current ACL of the znode was not included in the preview', false);
+      return toStep(znode, { ...createDecision('change'), differences: ['acl'] }, want);
     },
   };
 }

@@ -8,8 +8,7 @@ import { findTableMetadataPath } from '../counters/application-numbers.ts';
 import type { RaiseHazardFn } from '../hazard-gate.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
-import type { NodeWriteDecision } from './decide.ts';
-import type { NodeWriteStrategy } from './strategy.ts';
+import { addWarnings, isReported, overwritesData, type WriteRule, type ZnodeStep } from './step.ts';
 
 /** Matches `orders/metadata`, but not a replica's own `orders/replicas/ch1/metadata`. */
 const TABLE_METADATA = /(?:^|\/)(?<!(?:^|\/)replicas\/[^/]+\/)metadata$/;
@@ -17,11 +16,8 @@ const TABLE_METADATA = /(?:^|\/)(?<!(?:^|\/)replicas\/[^/]+\/)metadata$/;
 const METADATA_SIGNATURE = 'metadata format version: ';
 const MAX_VERSION_DIGITS = 10;
 
-export interface TableVersionRules {
-  readonly raise: RaiseHazardFn;
-  /** Whether the job raises the version of a table's `metadata` that has this state in the target. */
-  readonly raisesVersion: (current: NodeRecord | null) => boolean;
-}
+/** Whether the job raises the version of a table's `metadata` that has this state in the target. */
+type RaisesVersionFn = (current: NodeRecord | null) => boolean;
 
 interface Table {
   readonly metadataPath: string;
@@ -36,25 +32,21 @@ interface Table {
   isRaised?: true;
 }
 
-const overwritesData = ({ action, differences }: NodeWriteDecision): boolean =>
-  action === 'change' && differences.includes('data');
-
 /**
- * Adds the warning `tableVersionReset`. A table's `metadata` precedes its `replicas` in traversal order.
- *
- * @throws HazardRefusal from `choose` in a real job, for an overwrite that is not accepted.
+ * Adds the warning `tableVersionReset`, and raises a hazard for an overwrite. A table's `metadata` precedes its
+ * `replicas` in traversal order.
  */
-export function guardTableVersions(strategy: NodeWriteStrategy, rules: TableVersionRules): NodeWriteStrategy {
+export function guardTableVersions(raise: RaiseHazardFn, raisesVersion: RaisesVersionFn): WriteRule {
   let table: Table | null = null;
 
   function raiseOverwrite(overwritten: Table): void {
     if (overwritten.isRaised) return;
     overwritten.isRaised = true;
-    rules.raise('unequalTableVersions', overwritten.metadataPath);
+    raise('unequalTableVersions', overwritten.metadataPath);
   }
 
-  function checkTable(decision: NodeWriteDecision, source: NodeRecord, current: NodeRecord | null, path: string): void {
-    table = predictTable(path, decision, source, current, rules);
+  function checkTable(step: ZnodeStep, source: NodeRecord): void {
+    table = predictTable(step, source, raisesVersion);
     if (table === null || !table.isOverwritten || table.matchesSource) return;
 
     // A move has no plan, so it must not wait for the replicas if the data already shows that this is a table.
@@ -62,30 +54,25 @@ export function guardTableVersions(strategy: NodeWriteStrategy, rules: TableVers
   }
 
   /** Returns whether this replica gets its table's warning. */
-  function checkReplica(decision: NodeWriteDecision, source: NodeRecord, path: string): boolean {
-    if (table?.metadataPath !== findTableMetadataPath(path)) return false;
+  function checkReplica(step: ZnodeStep, source: NodeRecord): boolean {
+    if (table?.metadataPath !== findTableMetadataPath(step.path)) return false;
 
-    const isOverwrite = table.isOverwritten || overwritesData(decision);
+    const isOverwrite = table.isOverwritten || overwritesData(step);
     if (!differsFromTable(source, table, isOverwrite)) return false;
     if (isOverwrite) raiseOverwrite(table);
 
-    table.warnedPath ??= path;
-    return table.warnedPath === path;
+    table.warnedPath ??= step.path;
+    return table.warnedPath === step.path;
   }
 
-  return {
-    ...strategy,
-    choose(path, a, b, isOwnChange) {
-      const choice = strategy.choose(path, a, b, isOwnChange);
-      const source = asNodeRecord(a);
-      if (choice === null || source === null) return choice;
+  return (step) => {
+    const { path } = step;
+    const source = asNodeRecord(step.source);
+    if (!isReported(step) || source === null) return step;
 
-      const { decision } = choice;
-      if (path.endsWith('metadata') && TABLE_METADATA.test(path)) checkTable(decision, source, asNodeRecord(b), path);
-      if (!path.endsWith('metadata_version') || !checkReplica(decision, source, path)) return choice;
-
-      return { ...choice, decision: { ...decision, warnings: [...(decision.warnings ?? []), 'tableVersionReset'] } };
-    },
+    if (path.endsWith('metadata') && TABLE_METADATA.test(path)) checkTable(step, source);
+    const isWarned = path.endsWith('metadata_version') && checkReplica(step, source);
+    return isWarned ? addWarnings(step, 'tableVersionReset') : step;
   };
 }
 
@@ -101,18 +88,13 @@ function differsFromTable({ data }: NodeRecord, table: Table, isOverwrite: boole
   return version < table.version && isOverwrite && !table.matchesSource;
 }
 
-function predictTable(
-  metadataPath: string,
-  decision: NodeWriteDecision,
-  source: NodeRecord,
-  current: NodeRecord | null,
-  { raisesVersion }: TableVersionRules,
-): Table | null {
-  const before = decision.action === 'create' ? 0 : current?.stat?.version;
+function predictTable(step: ZnodeStep, source: NodeRecord, raisesVersion: RaisesVersionFn): Table | null {
+  const current = asNodeRecord(step.target);
+  const before = step.action === 'create' ? 0 : current?.stat?.version;
   if (before === undefined) return null;
 
-  const isOverwritten = overwritesData(decision);
+  const isOverwritten = overwritesData(step);
   const written = isOverwritten ? before + 1 : before;
   const version = raisesVersion(current) ? Math.max(written, source.stat?.version ?? 0) : written;
-  return { metadataPath, version, matchesSource: version === source.stat?.version, isOverwritten };
+  return { metadataPath: step.path, version, matchesSource: version === source.stat?.version, isOverwritten };
 }

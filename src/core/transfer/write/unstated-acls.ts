@@ -7,13 +7,14 @@ import { listAuthenticatedIdentities, type SessionIdentities } from '../../model
 import type { Acl } from '../../model/acl.ts';
 import { findAclRisksForMissingParents } from '../../model/inherited-acl.ts';
 import type { SkipReason } from '../../model/skip-reasons.ts';
-import type { RaiseHazardFn } from '../hazard-gate.ts';
 import { isSameNodeData, type NodeDifference, type NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
 import { addsReader, wouldExposeValue } from './acl-rules.ts';
-import { addReportWarnings } from './node-reports.ts';
 import type { PrivateValueIndex } from './private-values.ts';
-import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
+import type { RuleContext } from './rule-context.ts';
+import { addWarnings, isCreate, refuseCreate, skipZnode, type WriteRule, type ZnodeStep } from './step.ts';
+
+type PrivateValueContext = RuleContext & { readonly privateValues: PrivateValueIndex | null };
 
 const EXPOSED = "the znode has the value of a private znode, but would inherit its parent's more permissive ACL";
 const REPLACES_PRIVATE =
@@ -39,11 +40,11 @@ function describeInheritedHarm(
   path: string,
   { data }: NodeRecord,
   acl: readonly Acl[],
-  privateValues: PrivateValueIndex | null,
+  privateValues: PrivateValueIndex,
 ): string | null {
   const value = data?.length ? data : null;
-  if (value !== null && privateValues?.isExposedBy(path, value, acl)) return EXPOSED;
-  return privateValues?.isWiderThanExtraSibling(path, acl, value !== null) ? REPLACES_PRIVATE : null;
+  if (value !== null && privateValues.isExposedBy(path, value, acl)) return EXPOSED;
+  return privateValues.isWiderThanExtraSibling(path, acl, value !== null) ? REPLACES_PRIVATE : null;
 }
 
 /** Returns why an update of only the data, or an undo of only the ACL, would give a private value more readers. */
@@ -69,41 +70,47 @@ function findExposure(
   return isExposed ? { reason: 'aclNotStated', message: EXPOSED_BY_UPDATE } : null;
 }
 
-export function guardUnstatedAcls(
-  strategy: NodeWriteStrategy,
-  privateValues: PrivateValueIndex | null,
-  session: SessionIdentities,
-  raise: RaiseHazardFn,
-): NodeWriteStrategy {
-  return {
-    ...strategy,
-    choose(path, a, b, isOwnChange) {
-      const choice = strategy.choose(path, a, b, isOwnChange);
-      const source = asNodeRecord(a);
-      const current = asNodeRecord(b);
-      if (choice?.decision.action !== 'change' || source === null || current === null) return choice;
+const skipWithoutSafeAcl = (step: ZnodeStep, message: string): ZnodeStep =>
+  refuseCreate(step, 'leave', { reason: 'aclNotStated', message });
 
-      const exposure = findExposure(choice.decision.differences, source, current, privateValues);
-      if (exposure === null) return choice;
-      if (!raise('exposesValue', path)) return skipZnode(exposure.reason, exposure.message, false);
+/** Guards a new znode whose source has hidden digest hashes. */
+export function guardSubstituteAcls({ session, raise }: RuleContext): WriteRule {
+  return (step) => {
+    if (!isCreate(step) || step.reason !== 'aclMasked') return step;
 
-      const warnings = [...(choice.decision.warnings ?? []), 'exposesValue' as const];
-      return { ...choice, decision: { ...choice.decision, warnings } };
-    },
-    reviewCreate(path, planned, want, acl, source) {
-      const isSubstitute = planned.reason === 'aclMasked';
-      const inherits = !isSubstitute && want.defaultAcl === true;
-      const exposure = inherits ? describeInheritedHarm(path, want, acl, privateValues) : null;
-      const message = isSubstitute ? describeSubstituteHarm(source.acl, acl, session) : exposure;
-      const isSkipped =
-        message !== null && !(isSubstitute ? raise('substituteAcl', path, message) : raise('exposesValue', path));
-      if (isSkipped) return { ...planned, action: 'leave', reason: 'aclNotStated', message };
+    const harm = describeSubstituteHarm(step.want.acl, step.newAcl.acl, session);
+    return harm === null || raise('substituteAcl', step.path, harm) ? step : skipWithoutSafeAcl(step, harm);
+  };
+}
 
-      let report = planned;
-      if (exposure !== null) report = addReportWarnings(planned, ['exposesValue']);
-      else if (inherits && want.data?.length && privateValues?.isWiderThanExtra(acl))
-        report = addReportWarnings(planned, ['replacesPrivate']);
-      return strategy.reviewCreate?.(path, report, want, acl, source) ?? report;
-    },
+/** Guards a new znode that may be a renamed private one, and that gets no ACL from its source. */
+export function guardRenamedValues({ privateValues, raise }: PrivateValueContext): WriteRule | undefined {
+  if (privateValues === null) return undefined;
+
+  return (step) => {
+    if (!isCreate(step) || !step.newAcl.isDefault || step.reason === 'aclMasked') return step;
+
+    const { path, want, newAcl } = step;
+    const harm = describeInheritedHarm(path, want, newAcl.acl, privateValues);
+    if (harm !== null)
+      return raise('exposesValue', path) ? addWarnings(step, 'exposesValue') : skipWithoutSafeAcl(step, harm);
+
+    const mayReplacePrivate = want.data?.length && privateValues.isWiderThanExtra(newAcl.acl);
+    return mayReplacePrivate ? addWarnings(step, 'replacesPrivate') : step;
+  };
+}
+
+/** Guards an update that writes only one of the data and the ACL. */
+export function guardExposingUpdates({ privateValues, raise }: PrivateValueContext): WriteRule {
+  return (step) => {
+    const source = asNodeRecord(step.source);
+    const current = asNodeRecord(step.target);
+    if (step.action !== 'change' || source === null || current === null) return step;
+
+    const exposure = findExposure(step.differences, source, current, privateValues);
+    if (exposure === null) return step;
+    return raise('exposesValue', step.path)
+      ? addWarnings(step, 'exposesValue')
+      : skipZnode(step, exposure.reason, exposure.message, false);
   };
 }

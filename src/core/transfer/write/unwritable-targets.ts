@@ -3,26 +3,26 @@
  * is no such hazard.
  */
 
-import type { RaiseHazardFn } from '../hazard-gate.ts';
 import { asNodeRecord } from '../source.ts';
-import type { NodeWriteStrategy } from './strategy.ts';
+import type { RuleContext } from './rule-context.ts';
+import type { WriteRule } from './step.ts';
 
-export function guardUnwritableTargets(strategy: NodeWriteStrategy, raise: RaiseHazardFn): NodeWriteStrategy {
-  return {
-    ...strategy,
-    choose(path, a, b, isOwnChange) {
-      const choice = strategy.choose(path, a, b, isOwnChange);
-      if (choice?.decision.action !== 'leave') return choice;
+export function guardUnwritableTargets({ run, mode, policy, raise }: RuleContext): WriteRule | undefined {
+  const isJudgedWhole = run.options.dryRun || mode.kind === 'atomic';
+  if (!isJudgedWhole || policy === 'skip') return undefined;
 
-      const { reason, message } = choice.decision;
-      if (reason === 'kindDiffers') raise('writeFails', path, `${reason}: ${message}`);
-      if (reason !== 'unreadable') return choice;
+  return (step) => {
+    const { path, action, reason, message } = step;
+    if (action !== 'leave') return step;
 
-      // A mere ancestor, and a folder without a data file, have nothing to write.
-      const source = asNodeRecord(a);
-      const hasValue = source !== null && source.implied !== true && source.lacksData !== true;
-      if (a === null || hasValue) raise('writeFails', path, 'unreadable: this session has no READ permission on it');
-      return choice;
-    },
+    if (reason === 'kindDiffers') raise('writeFails', path, `${reason}: ${message}`);
+    if (reason !== 'unreadable') return step;
+
+    // A mere ancestor, and a folder without a data file, have nothing to write.
+    const source = asNodeRecord(step.source);
+    const hasValue = source !== null && source.implied !== true && source.lacksData !== true;
+    if (step.source === null || hasValue)
+      raise('writeFails', path, 'unreadable: this session has no READ permission on it');
+    return step;
   };
 }

@@ -1,6 +1,5 @@
 /** Runs the guards that examine the value of a write. They may be slow, so a job checks each changed value only once. */
 
-import type { HazardKind } from '../../model/hazards.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import { cancellableSleep } from '../../tasks/cancel.ts';
 import type { ValueWrite } from '../../values/syntax/broken-value.ts';
@@ -10,8 +9,7 @@ import { isSameNodeData } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord } from '../source.ts';
 import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
-import { addReportWarnings } from './node-reports.ts';
-import type { NodeWriteStrategy } from './strategy.ts';
+import { addWarnings, isCreate, overwritesData, type WriteRule } from './step.ts';
 
 /** Parsing must not block the window's backend, or the session's pings. */
 const MAX_BUSY_MS = 40;
@@ -62,31 +60,14 @@ export class ValueChecks {
     this.#hasSeenAll = true;
   }
 
-  /** Raises the hazards of the values that the strategy writes, and adds them to its warnings. */
-  adapt(strategy: NodeWriteStrategy, raise: RaiseHazardFn): NodeWriteStrategy {
-    const raiseAll = (path: string): HazardKind[] =>
-      (this.#found.get(path) ?? []).map(({ kind, detail }) => {
-        raise(kind, path, detail);
-        return kind;
-      });
+  /** Raises the hazards of the values that the job writes, and adds them to the warnings. */
+  createRule(raise: RaiseHazardFn): WriteRule {
+    return (step) => {
+      const hazards = this.#found.get(step.path);
+      if (hazards === undefined || !(isCreate(step) || overwritesData(step))) return step;
 
-    return {
-      ...strategy,
-      choose(path, a, b, isOwnChange) {
-        const choice = strategy.choose(path, a, b, isOwnChange);
-        if (choice?.decision.action !== 'change' || !choice.decision.differences.includes('data')) return choice;
-
-        const kinds = raiseAll(path);
-        if (kinds.length === 0) return choice;
-        return {
-          ...choice,
-          decision: { ...choice.decision, warnings: [...(choice.decision.warnings ?? []), ...kinds] },
-        };
-      },
-      reviewCreate(path, planned, ...rest) {
-        const report = addReportWarnings(planned, raiseAll(path));
-        return strategy.reviewCreate?.(path, report, ...rest) ?? report;
-      },
+      for (const { kind, detail } of hazards) raise(kind, step.path, detail);
+      return addWarnings(step, ...hazards.map(({ kind }) => kind));
     };
   }
 

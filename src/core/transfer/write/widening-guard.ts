@@ -14,8 +14,8 @@ import type { NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { getStatedAcl } from './acl-rules.ts';
-import type { AncestorAclTracker } from './ancestor-acls.ts';
-import type { NodeWriteStrategy } from './strategy.ts';
+import { getProtectedPerms, type AncestorAclTracker } from './ancestor-acls.ts';
+import type { WriteRule } from './step.ts';
 
 interface WideningGuardOptions {
   readonly raise: RaiseHazardFn;
@@ -37,22 +37,24 @@ export class WideningGuard {
     this.#options = options;
   }
 
-  /** Makes a strategy check each ACL that it replaces. That includes a write that is planned again after a conflict. */
-  adapt(strategy: NodeWriteStrategy): NodeWriteStrategy {
-    return {
-      ...strategy,
-      choose: (path, a, b, isOwnChange) => {
-        const choice = strategy.choose(path, a, b, isOwnChange);
-        if (choice?.decision.action !== 'change' || !choice.decision.differences.includes('acl')) return choice;
+  readonly guardUpdates: WriteRule = (step) => {
+    if (step.action !== 'change' || !step.differences.includes('acl')) return step;
 
-        const current = asNodeRecord(b)?.acl;
-        const wanted = choice.want?.acl;
-        if (current && wanted && widensAccess(current, expandAuthSchemeAclEntries(wanted, this.#options.session)))
-          this.#options.raise('widensAccess', path);
-        return choice;
-      },
-    };
-  }
+    const current = asNodeRecord(step.target)?.acl;
+    const wanted = step.want?.acl;
+    if (current && wanted && widensAccess(current, expandAuthSchemeAclEntries(wanted, this.#options.session)))
+      this.#options.raise('widensAccess', step.path);
+    return step;
+  };
+
+  readonly guardCreates: WriteRule = (step) => {
+    const { path, action, want, parentAcls } = step;
+    if (action !== 'create' || want === null || parentAcls === null) return step;
+
+    const perms = this.#candidates.get(want) ?? 0;
+    if ((perms & getProtectedPerms(parentAcls)) !== 0) this.#options.raise('opensParent', path);
+    return step;
+  };
 
   /** Finds the source's parents of the next pairs. Call it after `ancestors.prepare`. */
   async prepare(pairs: readonly ZnodeEntryPair[], ancestors: AncestorAclTracker): Promise<void> {
@@ -71,15 +73,10 @@ export class WideningGuard {
 
       const perms = getPublicPerms(acl);
       if (parent?.path === getRelativeParent(path)) this.#candidates.set(source, perms & parent.limit);
-      else if ((perms & ancestors.getProtectedPerms(path)) !== 0) lookups.push(this.#lookUpParent(path, source, perms));
+      else if ((perms & getProtectedPerms(ancestors.findParent(path))) !== 0)
+        lookups.push(this.#lookUpParent(path, source, perms));
     }
     await Promise.all(lookups);
-  }
-
-  /** @throws HazardRefusal in a real job, if creating the znode widens access. */
-  checkCreate(path: string, source: NodeRecord, ancestors: AncestorAclTracker): void {
-    const perms = this.#candidates.get(source) ?? 0;
-    if ((perms & ancestors.getProtectedPerms(path)) !== 0) this.#options.raise('opensParent', path);
   }
 
   async #lookUpParent(path: string, source: NodeRecord, perms: number): Promise<void> {

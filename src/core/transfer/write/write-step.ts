@@ -23,7 +23,7 @@ function isAsPlanned(step: WriteStep, expected: NodeRecord | null, now: ZnodeRec
 }
 
 export function createWriteStep(
-  options: Pick<WritePlannerOptions, 'root' | 'strategy' | 'look'>,
+  options: Pick<WritePlannerOptions, 'root' | 'strategy' | 'rules' | 'look'>,
   relative: string,
   act: NodeWriteOperation,
   note: NodeWriteReport,
@@ -54,7 +54,7 @@ export function createWriteStep(
       // A retry may have sent only the data, but that data still needs the planned ACL.
       const wanted = tried.kind === 'change' && act.kind === 'change' ? { ...tried, acl: tried.acl ?? act.acl } : tried;
       const redecide = (there: ZnodeRecordOrSkippedEntry | null, ours: boolean): ReplannedWrite =>
-        replanWrite(options.strategy, { ...step, act: wanted }, there, ours || isAsPlanned(step, seen, there));
+        replanWrite(options, { ...step, act: wanted }, there, ours || isAsPlanned(step, seen, there));
       return decideWriteRetry({ act: step.act, note: step.note, former: seen, redecide }, lost, now);
     },
   };

@@ -154,7 +154,6 @@ describe('the stack of deferred actions', () => {
     message: null,
     kind: 'persistent',
     dataLength: 0,
-    exists: true,
   } as const;
   const deferredRemove = (relative: string) =>
     ({

@@ -49,7 +49,6 @@ const note = {
   message: null,
   kind: 'persistent',
   dataLength: 0,
-  exists: true,
 } as const;
 const setData: NodeWriteOperation = { kind: 'change', data: { value: encodeUtf8('ours'), version: 3 }, acl: null };
 const setDataAndAcl: NodeWriteOperation = { ...setData, acl: { value: READ_ONLY, aversion: 1 } };
