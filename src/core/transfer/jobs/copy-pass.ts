@@ -44,8 +44,6 @@ export interface CopyPass extends WriteSubtreeOptions, RuleContext {
   readonly widening: WideningGuard | undefined;
   /** It is undefined if the pass leaves permissions to the server. */
   readonly predictor: DeniedWritePredictor | undefined;
-  /** Set once a write has failed, so that the extra znodes must stay. */
-  readonly keepsExtraZnodes?: boolean;
 }
 
 /** Returns undefined if the pass predicts no forbidden writes. The console's review is also the plan of its job. */

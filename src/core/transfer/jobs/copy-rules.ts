@@ -7,7 +7,6 @@ import {
   warnAboutParentData,
 } from '../config-files/job-rules.ts';
 import { guardUnstatedData, keepZnodesUnfitForZkui, warnAboutLineEndings } from '../import-guards.ts';
-import { keepExtraZnodes } from '../write/extra-znodes.ts';
 import { guardInheritedAcls, guardOpenAcls, warnAboutPublishedCreates } from '../write/ignored-acls.ts';
 import { chooseNewAcl } from '../write/new-acls.ts';
 import {
@@ -26,7 +25,10 @@ import type { CopyPass } from './copy-pass.ts';
 /** Creates the rules of one pass, which may keep a state. It returns undefined if the pass does not need them. */
 type RuleFactory = (pass: CopyPass) => WriteRule | readonly WriteRule[] | undefined;
 
-/** Each rule sees the step as the ones above it have left it. */
+/**
+ * Each rule sees the step as the ones above it have left it. `writeSubtree` appends the rule for the writes that the
+ * job will not get to make, and `executeWritePlan` the one for the znodes that an undo could not restore.
+ */
 const COPY_RULES: readonly RuleFactory[] = [
   // What the source's format cannot say
   warnAboutLineEndings,
@@ -50,7 +52,7 @@ const COPY_RULES: readonly RuleFactory[] = [
   describeForReview,
   ({ reviewedValues }) => reviewedValues?.rule,
 
-  // The ACL of a new znode. From here on, `isCreate` is true for a create.
+  // The ACL of a new znode. After `chooseNewAcl`, `isCreate` is true for a create.
   ({ widening }) => widening?.guardCreates,
   (pass) => chooseNewAcl(pass, pass.counters.aclOptions),
   warnAboutPublishedCreates,
@@ -71,9 +73,6 @@ const COPY_RULES: readonly RuleFactory[] = [
   guardOpenAcls,
   guardInheritedAcls,
   ({ widening }) => widening?.guardUpdates,
-
-  // The writes that the job will not get to make
-  ({ keepsExtraZnodes, predictor }) => (keepsExtraZnodes ? keepExtraZnodes : predictor?.rule),
 ];
 
 export const createCopyRules = (pass: CopyPass): WriteRule[] => COPY_RULES.flatMap((create) => create(pass) ?? []);

@@ -12,9 +12,10 @@ import type { ZnodePairStream } from '../walk/pairs.ts';
 import { probeDenial } from '../write/denial-probe.ts';
 import { DeniedWritePredictor } from '../write/denied-writes.ts';
 import { executeWritePlan, type ExecuteWritePlanOptions } from '../write/execute-plan.ts';
-import { ExtraZnodeQueue } from '../write/extra-znodes.ts';
+import { ExtraZnodeQueue, keepExtraZnodes } from '../write/extra-znodes.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import type { RuleContext } from '../write/rule-context.ts';
+import type { WriteRule } from '../write/step.ts';
 import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 import { WideningGuard } from '../write/widening-guard.ts';
 import { preparePairs, preparePairsAgain } from './copy-pairs.ts';
@@ -33,9 +34,10 @@ export async function writeSubtree(
     run.report.warnOnce('lacksUnreadable', options.to.path);
 
   const pass = await beginPass(run, opened, options);
+  const rules = createCopyRules(pass);
   const uncopied = deletesExtraZnodesLast(pass)
-    ? await writeAndThenDelete(pass)
-    : await writePairs(pass, preparePairs(pass), pass.from);
+    ? await writeAndThenDelete(pass, rules)
+    : await writePairs(pass, rules, preparePairs(pass), pass.from);
 
   for (const hooks of pass.hooks) await hooks.finish?.();
   return uncopied;
@@ -89,7 +91,7 @@ function deletesExtraZnodesLast({ removeExtra, mode }: CopyPass): boolean {
 }
 
 /** Creates and updates znodes first, and then deletes the extra ones. */
-async function writeAndThenDelete(pass: CopyPass): Promise<UncopiedNodeSummary> {
+async function writeAndThenDelete(pass: CopyPass, rules: readonly WriteRule[]): Promise<UncopiedNodeSummary> {
   const { run, from } = pass;
   const extras = new ExtraZnodeQueue(pass.session, pass.copiesAcls, from !== null);
   const removal = from?.phase === 'removing' ? from : null;
@@ -97,7 +99,9 @@ async function writeAndThenDelete(pass: CopyPass): Promise<UncopiedNodeSummary> 
   // A stored checkpoint can include deletions. They are found again.
   const writing = from && { ...from, postponed: from.postponed.filter(({ act }) => act !== 'remove') };
   const missing =
-    removal === null ? await writePairs(pass, extras.holdBack(preparePairs(pass)), writing) : { nodes: 0, first: null };
+    removal === null
+      ? await writePairs(pass, rules, extras.holdBack(preparePairs(pass)), writing)
+      : { nodes: 0, first: null };
   if (extras.isEmpty) return missing;
 
   const keepsExtraZnodes = removal === null && hasFailedWrites(run);
@@ -105,7 +109,8 @@ async function writeAndThenDelete(pass: CopyPass): Promise<UncopiedNodeSummary> 
   if (!keepsExtraZnodes && removal === null) run.checkpoint(null, [], null);
 
   const pairs = extras.release(() => preparePairsAgain(pass, removal?.at ?? null), removal);
-  await executeWritePlan(run, pairs, toPlanOptions({ ...pass, keepsExtraZnodes }, removal));
+  const lastRule = keepsExtraZnodes ? keepExtraZnodes : pass.predictor?.rule;
+  await executeWritePlan(run, pairs, toPlanOptions(pass, rules.concat(lastRule ?? []), removal));
   return missing;
 }
 
@@ -118,21 +123,27 @@ function hasFailedWrites({ options, hazards, report }: TransferJobRun): boolean 
 
 async function writePairs(
   pass: CopyPass,
+  rules: readonly WriteRule[],
   pairs: ZnodePairStream,
   from: JobCheckpoint | null,
 ): Promise<UncopiedNodeSummary> {
-  const { run, differences, widening } = pass;
-  const uncopied = await executeWritePlan(run, pairs, { ...toPlanOptions(pass, from), differences, widening });
+  const { run, differences, widening, predictor } = pass;
+  const options = toPlanOptions(pass, rules.concat(predictor?.rule ?? []), from);
+  const uncopied = await executeWritePlan(run, pairs, { ...options, differences, widening });
   differences?.reportBefore(run, null);
   return uncopied;
 }
 
-function toPlanOptions(pass: CopyPass, from: JobCheckpoint | null): ExecuteWritePlanOptions {
+function toPlanOptions(
+  pass: CopyPass,
+  rules: readonly WriteRule[],
+  from: JobCheckpoint | null,
+): ExecuteWritePlanOptions {
   const { to, copiesAcls, counters, mode, only, hooks } = pass;
   return {
     target: to,
     strategy: createStrategy(pass),
-    rules: createCopyRules(pass),
+    rules,
     acls: copiesAcls,
     from,
     counters,

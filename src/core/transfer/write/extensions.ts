@@ -21,7 +21,7 @@ export interface ExtendedJob {
 export interface WritePassHooks {
   /** Sees the pairs before the strategy does, and may replace their sources. */
   readonly stage?: PairStage;
-  /** These rules precede all guards, so that a write which they drop raises no hazard. */
+  /** These rules decide which writes belong to the job. The later guards raise no hazard for a write that they drop. */
   readonly limits?: readonly WriteRule[];
   /** These rules are among the guards, and see the ACL of a new znode. */
   readonly guards?: readonly WriteRule[];

@@ -20,6 +20,7 @@ import { getProtectedPerms, inheritParentAcl, isWiderThanParent, type ParentAcls
 import type { RuleContext } from './rule-context.ts';
 import { addWarnings, refuseCreate, type WriteRule, type ZnodeStep } from './step.ts';
 
+/** Its warning replaces those that the step already has. */
 const SUBSTITUTE_ACL: Pick<ZnodeStep, 'reason' | 'message' | 'warnings'> = {
   reason: 'aclMasked',
   warnings: ['aclNotCopied'],

@@ -114,7 +114,11 @@ export function describeCreatesForReview({ run, mode, opened }: RuleContext): Wr
   };
 }
 
-const indexTokens = ({ rows }: ReviewSelection) => new Map(rows.map(({ path, token }) => [path, token]));
+/** Two rules need the tokens, and a selection can have 100,000 rows. */
+const tokensBySelection = new WeakMap<ReviewSelection, ReadonlyMap<string, string>>();
+
+const indexTokens = (selection: ReviewSelection): ReadonlyMap<string, string> =>
+  tokensBySelection.getOrInsertComputed(selection, ({ rows }) => new Map(rows.map(({ path, token }) => [path, token])));
 
 /** Drops the writes that the user has not selected, and skips those that have changed since the review. */
 export function limitToReviewedWrites({ run, mode }: RuleContext): WriteRule | undefined {

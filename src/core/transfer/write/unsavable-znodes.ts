@@ -16,7 +16,7 @@ export const hasUnsavableAcl = ({ kind, aclMasked }: NodeRecord): boolean =>
 export const isKeptForHiddenAcl = ({ options, hazards }: TransferJobRun, record: NodeRecord): boolean =>
   options.isUndoable === true && hasUnsavableAcl(record) && !hazards.accepts('hiddenAcl');
 
-/** This is the last rule of every job, which `executeWritePlan` adds. */
+/** `executeWritePlan` adds this as the last rule of every job that can be undone. */
 export function keepUnsavableZnodes(raise: RaiseHazardFn): WriteRule {
   return (step) => {
     // A job never sends a deletion that is skipped here, so this also applies to one that its plan expects to fail.
