@@ -167,6 +167,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     ['import', () => [...importFiles({ a: 'new' }), ...OVERWRITE]],
   ])('runs and undoes %s without a writable data folder', async (_kind, getCommand) => {
     await create({ a: 'old' });
+    rmSync(join(world.home, 'console'), { recursive: true, force: true });
     // Unlike permissions, this also stops root.
     for (const name of ['console', 'transfers', 'trash', 'undo']) writeFileSync(join(world.home, name), '');
     const env = { TMPDIR: world.home };
