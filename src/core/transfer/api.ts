@@ -25,7 +25,7 @@ import type { RedactionRules } from './redaction/rules.ts';
 import type { NodeKindResolver } from './source.ts';
 import type { KeyedMessage } from '../base/keyed-message.ts';
 import type { ValueDetails } from '../model/value-details.ts';
-import type { SettingsCopier, ValueComparer } from './values/ports.ts';
+import type { IgnoredFieldsKeeper, SettingsCopier, ValueComparer } from './values/ports.ts';
 
 export { CONFLICT_POLICIES, type ConflictPolicy } from './options.ts';
 export type { UndoBeforeImageStore, ZnodeBeforeImage } from './before-image-store.ts';
@@ -108,18 +108,20 @@ export interface PreviewedWrite {
   readonly versions?: ZnodeVersions | undefined;
 }
 
-/** The writes that the user selected in a review. */
+/** The writes that the user has seen and selected. */
 export interface ReviewSelection {
   readonly rows: readonly { readonly path: string; readonly token: string }[];
   /** The last path of a list that was too long to show whole. The job also creates the missing znodes after it. */
   readonly createsAfter: string | null;
   /** Whether the job must make all writes in one multi, or else none. */
   readonly atomic: boolean;
+  /** Set if the rows are a saved plan, which is applied whole. A znode that has changed then fails, and is not skipped. */
+  readonly isStrict?: true;
 }
 
-/** `write/extensions.ts` adds the members, because their types depend on this file. */
+/** `saved-plan` adds the members, whose types depend on this file. The caller creates them, because they need parsers. */
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type -- Declaration merging fills it.
-export interface WriteExtensionFields {}
+export interface SavedPlanFields {}
 
 /** Describes what a job should do. */
 export type JobSpec =
@@ -142,7 +144,7 @@ export type JobSpec =
    * and to apply selected differences.
    */
   | (WriteOptions &
-      WriteExtensionFields & {
+      SavedPlanFields & {
         readonly kind: 'write';
         readonly from: SubtreeRef;
         readonly to: LiveSubtreeRef;
@@ -152,6 +154,9 @@ export type JobSpec =
         readonly undoesSession?: boolean | undefined;
         /** Needed if `only` selects parts of znodes. Such a job must be reviewed, which ties it to the target's versions. */
         readonly copySettings?: SettingsCopier | undefined;
+        readonly keepIgnored?: IgnoredFieldsKeeper | undefined;
+        /** Adds the changed settings or lines to the results of a dry run, for `--patch`. */
+        readonly patch?: ValueComparer | undefined;
         /** Further checks of each new value, which need something that the engine lacks, such as the user's files. */
         readonly valueGuards?: readonly ValueGuard[] | undefined;
         /** Copies only parts of these znodes, without limiting the job to them as `only` does. */
@@ -229,15 +234,18 @@ export interface JobOptions extends ExclusionOptions {
   readonly openAcl?: boolean;
   /** The ACL that the user has stated for new znodes. It applies only if `acl` is false. */
   readonly newAcl?: readonly Acl[] | undefined;
-  /** Set if a command saves a plan, which another login may apply, or if it applies one. */
-  readonly savedPlan?: 'saving' | 'applying' | undefined;
   /** The hazards that the user has accepted. The default suits the window, which shows most kinds in advance. */
   readonly accepts?: readonly HazardKind[] | undefined;
+  /** Set if no dry run has preceded an import or a copy. It then makes its own plan, and is one transaction if that fits. */
+  readonly plansFirst?: boolean | undefined;
   /**
-   * Set if an import or a copy is judged by its plan, which also predicts forbidden writes. A real job then plans before
-   * it writes. A dry run is the `plan` of a job that follows with the same login, or only a `preview`.
+   * Who will make the writes that a plan or a dry run finds. Without it, permissions are left to the server, because
+   * skipACL allows every write.
+   * - same: this login, so a write that its ACLs forbid fails.
+   * - unknown: as `same`, but a session without credentials only gets a warning.
+   * - other: the login that applies a saved plan. Nothing is predicted, and ACLs are shown as this login sees them.
    */
-  readonly planning?: 'plan' | 'preview' | undefined;
+  readonly plannedLogin?: 'same' | 'unknown' | 'other' | undefined;
   /** Set for a dry run on a read-only connection, which must not send even a write that cannot succeed. */
   readonly isTargetReadOnly?: boolean | undefined;
   /**
@@ -379,7 +387,7 @@ export interface JobResult {
   readonly targetNodes?: number | undefined;
   /** The hazards that the dry run or the plan has found, and that nobody has accepted. */
   readonly hazards?: readonly HazardFinding[];
-  /** Whether an import or a copy with `planning` was one transaction, or else why not. */
+  /** Whether an import or a copy with `plansFirst` was one transaction, or else why not. */
   readonly atomicity?: Atomicity;
   /** The absolute paths of the target's ancestors that the job created. */
   readonly createdParents?: readonly string[] | undefined;
@@ -403,7 +411,7 @@ export interface TransferJobDeps {
    * resumed job first reports the results that it had logged, such as skipped and failed znodes.
    */
   readonly onItems: (items: readonly JobNodeResult[]) => void;
-  /** Receives the warnings of a batch before it is written. Only deletions, moves and jobs with `planning` call it. */
+  /** Receives the warnings of a batch before it is written. An ACL change does not call it. */
   readonly onWarnings?: ((warnings: readonly JobWarning[]) => void) | undefined;
   /** Called before a move deletes its source, which is the last chance to warn about the counters that it loses. */
   readonly onMoveCopied?: ((counters: CounterSummary | undefined) => void) | undefined;

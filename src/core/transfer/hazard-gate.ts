@@ -28,8 +28,6 @@ export class HazardGate {
     this.#accepted = job === undefined ? new Set(options.accepts ?? DECIDED_IN_WINDOW) : job.#accepted;
     this.#isDryRun = options.dryRun;
     this.#ask = deps.askAboutHazards;
-    // Without a plan, a job cannot know in advance that it will be incomplete.
-    if (options.planning === undefined) this.#accepted.add('writeFails');
   }
 
   /** Whether a user can be asked. */
@@ -86,11 +84,6 @@ export class HazardGate {
   /** Notes hazards of the whole job, or those that its plan has found. `settle` decides about them. */
   add(findings: readonly HazardFinding[]): void {
     for (const finding of findings) this.#findings.set(finding.kind, finding);
-  }
-
-  /** Forgets the noted hazards, because their plan is discarded. */
-  clear(): void {
-    this.#findings.clear();
   }
 
   /**

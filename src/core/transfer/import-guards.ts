@@ -15,7 +15,7 @@ import { isSameWithoutCr } from './record.ts';
 import { asNodeRecord, type ExportFileMetadata, type ValidatedExportFile } from './source.ts';
 import { formatZkuiLine } from './third-party/zkui-line.ts';
 import { createDecision } from './write/decide.ts';
-import { hasReview, type RuleContext } from './write/rule-context.ts';
+import type { RuleContext } from './write/rule-context.ts';
 import { isReported, skipZnode, toStep, type WriteRule } from './write/step.ts';
 
 export interface ImportPlacement extends WriteOptions {
@@ -106,7 +106,7 @@ async function validateThirdPartyRoot(file: ValidatedExportFile, placement: Impo
 
 /** Keeps the data of a znode whose folder has no data file. A review lets the user choose to erase it. */
 export function guardUnstatedData(context: RuleContext): WriteRule | undefined {
-  const isReviewed = hasReview(context);
+  const isReviewed = context.review !== undefined;
   if (context.opened.file?.metadata.format !== 'dir' || (context.removeExtra && !isReviewed)) return undefined;
 
   return (step) => {

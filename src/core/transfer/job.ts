@@ -31,6 +31,8 @@ export const createTransferJob: JobFactory = (spec, requested, deps) => {
   const fingerprint = computeFingerprint(spec, options);
   const archive = ChangeArchive.create(spec);
   const run = new TransferJobRun(fingerprint, options, archive === null ? deps : { ...deps, before: archive }, usesLog);
+  // Only an import or a copy is refused for the writes that its plan expects to fail.
+  if (spec.kind !== 'write') run.hazards.accept(['writeFails']);
   return new EngineJob(spec, run, usesLog);
 };
 

@@ -20,6 +20,7 @@ export type DecideStrayFilesFn = (skips: boolean) => void;
  * this before the job reads either side.
  *
  * @param isReviewed Whether the user selects the writes, so that a stray file that cannot be read is no obstacle.
+ * @param isPlanned Whether a plan follows, with which the user can decide about the files.
  * @returns Null unless the files are a hazard that the user must decide about.
  * @throws UsageError BadExport or FileFailed if the job needs a stray file that cannot be read.
  */
@@ -27,14 +28,14 @@ export async function excludeStrayFiles(
   run: TransferJobRun,
   { source, file }: OpenedSubtree,
   [side, other]: readonly [SubtreeRef, SubtreeRef],
-  isReviewed = false,
+  { isReviewed = false, isPlanned = false } = {},
 ): Promise<DecideStrayFilesFn | null> {
   const strays = file?.strays;
   if (strays === undefined || side.kind !== 'file') return null;
 
   const toFilePath = (path: string): string => [side.below, path].filter((each) => each !== '').join('/');
-  const { skipIgnored, planning } = run.options;
-  const isUndecided = skipIgnored === undefined && planning !== undefined && !run.hazards.accepts('strayFile');
+  const { skipIgnored } = run.options;
+  const isUndecided = skipIgnored === undefined && isPlanned && !run.hazards.accepts('strayFile');
   const unreadable = new Map<string, Error>();
   async function* readStrays(): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
     for await (const batch of source.read(null)) {

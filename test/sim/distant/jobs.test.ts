@@ -5,6 +5,7 @@ import { expect, test, vi } from 'vitest';
 import type { JobSpec } from '#core/transfer/api.ts';
 import { listKafkaTopicPaths } from '../../support/kafka-topics.ts';
 import {
+  AS_COMMAND,
   createExportFileSubtreeRef,
   createLiveEnsembleSubtreeRef,
   MemoryAppendLog,
@@ -54,7 +55,7 @@ test('an import of Kafka topics takes few requests, and a second one hardly more
   await server.populate(paths, 80);
   const live = createLiveRefFactory(server);
   const run = async (spec: JobSpec, dryRun = false) =>
-    (await server.run(runTransferJob(spec, { dryRun, planning: 'plan' }, { clock: server.clock }))).end.progress;
+    (await server.run(runTransferJob(spec, { dryRun, ...AS_COMMAND }, { clock: server.clock }))).end.progress;
   const file = new MemoryExportFile();
   await run({ kind: 'export', from: live('/topics'), to: file });
   const spec = { ...WRITE, from: createExportFileSubtreeRef(file), to: live('/imported') };

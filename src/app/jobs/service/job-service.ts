@@ -164,7 +164,9 @@ export class JobService {
     const spec = await this.#toEngineSpec(work, false, createJobStartInfo(this.#deps, work, true, null));
     const deps = { clock, tools: transfer.tools, log: null, before: null, onItems, onProgress: () => undefined };
     const compareValues = await createMarkComparer(this.#engineDeps, work);
-    const recorded = spec.kind === 'write' ? { ...spec, extensions: [recorder], compareValues } : spec;
+    // The new plan does not refer to one that the review follows.
+    const unplanned = { savedPlan: undefined, keepIgnored: undefined };
+    const recorded = spec.kind === 'write' ? { ...spec, ...unplanned, recorder, compareValues } : spec;
     return this.#deps.createJob(recorded, toJobOptions(work, true, null), deps);
   }
 

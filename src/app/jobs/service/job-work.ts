@@ -21,7 +21,7 @@ import type { OpenFileRegistry } from '../../sources/service/opened-files.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../connections/service/job-sessions.ts';
 import type { OpenPlans } from './open-plans.ts';
 import { createReviewComparer } from './review-comparer.ts';
-import { createPlanExtensions } from './review-plans.ts';
+import { createPlanFields } from './review-plans.ts';
 
 export interface JobSpecConversionDeps extends JobSessionDeps {
   readonly files: ExportFileSystem;
@@ -139,8 +139,8 @@ async function toWriteOptions(
   if (work.plan !== undefined && work.reviewed !== true)
     throw new UsageError('InvalidParams', 'plan: a job that follows a plan must be reviewed');
 
-  const extensions = work.plan && (await createPlanExtensions(hooks, plans.get(work.plan), work));
-  return { ...pickWriteOptions(work), ...pickSelectedZnodes(work), extensions };
+  const planFields = work.plan && (await createPlanFields(hooks, plans.get(work.plan), work));
+  return { ...pickWriteOptions(work), ...pickSelectedZnodes(work), ...planFields };
 }
 
 /** The plan of selected rows reports their versions, which must be those that the rows have shown. */

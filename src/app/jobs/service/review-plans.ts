@@ -13,10 +13,9 @@ import { PlanFollower } from '#core/transfer/saved-plan/follower.ts';
 import { copyListedSettings } from '#core/transfer/saved-plan/part-selector.ts';
 import type { SavedPlan } from '#core/transfer/saved-plan/plan.ts';
 import { PlanRecorder } from '#core/transfer/saved-plan/recorder.ts';
-import { createIgnoredFieldsExtension, keepIgnoredSettings } from '#core/transfer/values/keep-ignored.ts';
+import { createIgnoredFieldsKeeper, keepIgnoredSettings } from '#core/transfer/values/keep-ignored.ts';
 import type { ValueChange } from '#core/transfer/values/map-pairs.ts';
 import { createChangeComparer } from '#core/transfer/values/value-comparers.ts';
-import type { WriteExtension } from '#core/transfer/write/extensions.ts';
 import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
 import type { TransferJobSpec } from '../contract/jobs.ts';
 import type { ReviewSelection } from '../contract/review.ts';
@@ -25,7 +24,7 @@ import { formatPlanFile, listIgnoredFields } from './plan-file.ts';
 type WriteJobSpec = Extract<TransferJobSpec, { kind: 'write' }>;
 
 export type CreateDryRunFn = (
-  recorder: WriteExtension,
+  recorder: PlanRecorder,
   onItems: (items: readonly JobNodeResult[]) => void,
 ) => Promise<JobHandle>;
 
@@ -34,14 +33,14 @@ const listRoots = ({ from, path }: WriteJobSpec): string[] => (from.kind === 'li
 const listFields = (plan: SavedPlan, work: WriteJobSpec): IgnoredField[] =>
   addRelativeZnodes(listIgnoredFields(plan), listRoots(work));
 
-export async function createPlanExtensions(
-  hooks: AppLifecycleHooks,
-  plan: SavedPlan,
-  work: WriteJobSpec,
-): Promise<WriteExtension[]> {
+/** Returns the fields that make a job follow the plan. */
+export async function createPlanFields(hooks: AppLifecycleHooks, plan: SavedPlan, work: WriteJobSpec) {
   const { isSecretZnode } = await hooks.loadRedactionRules();
   const fields = listFields(plan, work);
-  return [...(fields.length > 0 ? [createIgnoredFieldsExtension(fields)] : []), new PlanFollower(plan, isSecretZnode)];
+  return {
+    keepIgnored: fields.length > 0 ? createIgnoredFieldsKeeper(fields) : undefined,
+    savedPlan: new PlanFollower(plan, isSecretZnode),
+  };
 }
 
 /** Returns the data that a job with this plan writes over an existing value. */

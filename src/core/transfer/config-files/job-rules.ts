@@ -9,7 +9,7 @@ import { asNodeRecord, type ExportFileMetadata } from '../source.ts';
 import { createImpliedParentRecord } from '../third-party/node-sorter.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { LEFTOVER_CONFLICT } from '../write/decide.ts';
-import { hasReview, type RuleContext } from '../write/rule-context.ts';
+import type { RuleContext } from '../write/rule-context.ts';
 import { skipZnode, toStep, type WriteRule } from '../write/step.ts';
 import { isConfigFormat, type KeyLayout } from '../../model/config-formats.ts';
 import type { MatchedKeys } from './match-keys.ts';
@@ -32,7 +32,7 @@ export function keepUnsupportedZnodes({ opened }: RuleContext): WriteRule | unde
 
 /** Spring reads the data that a parent keeps as a property, so such a parent is reported. */
 export function warnAboutParentData(context: RuleContext): WriteRule | undefined {
-  if (!isConfigFormat(context.opened.file?.metadata.format) || hasReview(context)) return undefined;
+  if (!isConfigFormat(context.opened.file?.metadata.format) || context.review !== undefined) return undefined;
 
   return (step) => {
     const keepsData = asNodeRecord(step.source)?.implied && asNodeRecord(step.target)?.data?.length;
@@ -55,8 +55,8 @@ export function implyUnsupportedZnode(
 }
 
 /** Marks the deletions that a review selects from the start. */
-export function markLeftoverItems({ opened: { keys }, mode }: RuleContext): WriteRule | undefined {
-  if (keys === undefined || mode.kind !== 'review') return undefined;
+export function markLeftoverItems({ opened: { keys }, review }: RuleContext): WriteRule | undefined {
+  if (keys === undefined || review !== 'list') return undefined;
 
   return (step) =>
     step.action === 'remove' && keys.leftovers.has(step.path) ? { ...step, warnings: ['leftoverItem'] } : step;

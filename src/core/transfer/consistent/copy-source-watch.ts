@@ -3,7 +3,6 @@
  * works. Without the watch, only a persistent znode that is newer than the start of the walk is evidence.
  */
 
-import { MAX_REPEATED_PLANS } from '../../model/export-consistency.ts';
 import type { HazardFinding } from '../../model/hazards.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import type { JobSpec, LiveSubtreeRef } from '../api.ts';
@@ -19,7 +18,6 @@ export class CopySourceWatch {
   readonly #from: LiveSubtreeRef;
   readonly #watch: SubtreeWatch;
   #walks = 0;
-  #discardedPlans = 0;
 
   private constructor(run: TransferJobRun, from: LiveSubtreeRef, watch: SubtreeWatch) {
     this.#run = run;
@@ -57,29 +55,13 @@ export class CopySourceWatch {
     this.#run.zxidBefore = await this.#watch.restartWalk();
   }
 
-  /** Call this after a plan. If the last of several plans has still read a changing source, it notes the hazard. */
-  async needsAnotherPlan(): Promise<boolean> {
-    const { hazards, resumed } = this.#run;
-    // A resumed job has already written, so it finishes.
-    const change = resumed ? null : await this.#findChange();
-    if (change === null) return false;
-
-    if (++this.#discardedPlans > MAX_REPEATED_PLANS) {
-      hazards.add([change]);
-      return false;
-    }
-    hazards.clear();
-    await this.restart();
-    return true;
-  }
-
-  /** Call this after the writes. A dry run notes the hazard, and a real job reports its result as mixed. */
-  async finish(): Promise<void> {
+  /** Call this after a pass. A dry run notes the hazard, and a real job reports its result as mixed. */
+  async finish(run: TransferJobRun): Promise<void> {
     const change = await this.#findChange();
     if (change === null) return;
 
-    if (this.#run.options.dryRun) this.#run.hazards.add([change]);
-    else this.#run.mayMixStates = true;
+    if (run.options.dryRun) run.hazards.add([change]);
+    else run.mayMixStates = true;
   }
 
   stop(): void {

@@ -8,6 +8,7 @@ import { markOmittedZnodes } from '../omitted-znodes.ts';
 import { createSelectionWalkFilter, filterSelectedEntries } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord, isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { changesData, mapPairs, type ValueStage } from '../values/map-pairs.ts';
 import { LiveSubtreeWalker, type LiveWalkOptions } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import {
@@ -18,17 +19,28 @@ import {
 } from '../walk/pairs.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import { createNodeRereader } from '../write/execute-plan.ts';
-import { getPlanning, type CopyPass } from './copy-pass.ts';
+import { createReviewStage } from '../write/review.ts';
+import type { CopyPass } from './copy-pass.ts';
 
-/** Applies a `PairStage`. It returns undefined if the pass does not need that stage. */
+/** Unlike a rule, a stage may read, wait, look ahead, or replace a source. It returns undefined if it is not needed. */
 type CopyStage = (pairs: ZnodePairStream, pass: CopyPass) => ZnodePairStream | undefined;
+
+/** Makes a stage that looks at one value at a time. */
+function inspectValues(select: (pass: CopyPass) => ValueStage | undefined): CopyStage {
+  return (pairs, pass) => {
+    const inspect = select(pass);
+    return inspect && mapPairs(pass, pairs, inspect);
+  };
+}
 
 /** These stages find the state that the target should have. They see every read of the pairs. */
 const SOURCE_STAGES: readonly CopyStage[] = [
   (pairs, { opened }) => markOmittedZnodes(pairs, 'a', opened.incompleteParents),
-  (pairs, { partialCopies }) => partialCopies?.replaceSources(pairs),
-  (pairs, { hooks }) => hooks.reduce((staged, { stage }) => stage?.(staged) ?? staged, pairs),
-  (pairs, { reviewedValues }) => reviewedValues?.observe(pairs),
+  inspectValues(({ selectParts }) => selectParts),
+  inspectValues(({ keepIgnored }) => keepIgnored),
+  inspectValues((pass) => pass.savedPlan?.createStage(pass)),
+  inspectValues(createPatchStage),
+  inspectValues(({ compareValues }) => compareValues && createReviewStage(compareValues)),
 ];
 
 /** These stages follow, and collect what the rules need. They see each pair once. */
@@ -36,7 +48,7 @@ const EVIDENCE_STAGES: readonly CopyStage[] = [
   (pairs, { run, valueChecks }) => valueChecks?.observe(run, pairs),
   (pairs, pass) => pass.privateValues?.observe(pairs, (after) => readWantedPairs(pass, after, null)),
   countChanged,
-  (pairs, { recorder }) => recorder?.observe(pairs),
+  (pairs, { differenceRecorder }) => differenceRecorder?.observe(pairs),
   predictDenials,
 ];
 
@@ -45,10 +57,10 @@ const applyStages = (pairs: ZnodePairStream, stages: readonly CopyStage[], pass:
 
 /** Streams the pairs that follow the job's checkpoint, through all stages. */
 export function preparePairs(pass: CopyPass): ZnodePairStream {
-  const { differences, counters, from } = pass;
+  const { differences, counters, checkpoint } = pass;
   const wanted =
     differences?.read((after, within) => readWantedPairs(pass, after, within)) ??
-    applyStages(counters.observe(readPairs(pass, from?.at ?? null, null)), SOURCE_STAGES, pass);
+    applyStages(counters.observe(readPairs(pass, checkpoint?.at ?? null, null)), SOURCE_STAGES, pass);
   return applyStages(wanted, EVIDENCE_STAGES, pass);
 }
 
@@ -80,7 +92,18 @@ function needsTargetAcls(pass: CopyPass): boolean {
   const { options, deps } = pass.run;
   const savesAcl = deps.before !== null || pass.privateValues !== null || (pass.removeExtra && options.dryRun);
   const inheritsAcls = !options.acl && options.openAcl !== true;
-  return pass.copiesAcls || savesAcl || inheritsAcls || getPlanning(pass) !== undefined;
+  return pass.copiesAcls || savesAcl || inheritsAcls || pass.predictor !== undefined;
+}
+
+/** Lists the old and the new settings, if the pass prints them, saves them, or compares them with a saved plan. */
+function createPatchStage({ run, patch, savedPlan, recorder, isListed }: CopyPass): ValueStage | undefined {
+  const compareValues = patch ?? (savedPlan ?? recorder)?.compareValues;
+  if (compareValues === undefined || !run.options.dryRun) return undefined;
+
+  return function* (change) {
+    const isShown = changesData(change) && isListed?.(change.path) !== false;
+    return isShown ? { patch: yield* compareValues(change) } : undefined;
+  };
 }
 
 function predictDenials(pairs: ZnodePairStream, pass: CopyPass): ZnodePairStream | undefined {

@@ -7,29 +7,26 @@ import {
   warnAboutParentData,
 } from '../config-files/job-rules.ts';
 import { guardUnstatedData, keepZnodesUnfitForZkui, warnAboutLineEndings } from '../import-guards.ts';
+import { limitToListed } from '../saved-plan/limit-writes.ts';
 import { guardInheritedAcls, guardOpenAcls, warnAboutPublishedCreates } from '../write/ignored-acls.ts';
 import { chooseNewAcl } from '../write/new-acls.ts';
-import {
-  checkReviewedCreates,
-  describeCreatesForReview,
-  describeForReview,
-  limitToReviewedWrites,
-  measureWrites,
-} from '../write/review.ts';
+import { guardIgnoredFields, guardKeptAcls, skipUncopiableParts } from '../write/partial-copies.ts';
+import { warnAboutMarkedSettings } from '../write/review.ts';
+import { checkSelectedCreates, limitToSelection } from '../write/selection.ts';
 import type { WriteRule } from '../write/step.ts';
 import { guardTableVersions } from '../write/table-versions.ts';
 import { guardExposingUpdates, guardRenamedValues, guardSubstituteAcls } from '../write/unstated-acls.ts';
 import { guardUnwritableTargets } from '../write/unwritable-targets.ts';
 import type { CopyPass } from './copy-pass.ts';
 
-/** Creates the rules of one pass, which may keep a state. It returns undefined if the pass does not need them. */
-type RuleFactory = (pass: CopyPass) => WriteRule | readonly WriteRule[] | undefined;
+/** Creates a rule for one pass, which may keep a state. It returns undefined if the pass does not need the rule. */
+type RuleFactory = (pass: CopyPass) => WriteRule | undefined;
 
 /**
  * Each rule sees the step as the ones above it have left it. `writeSubtree` appends the rule for the writes that the
  * job will not get to make, and `executeWritePlan` the one for the znodes that an undo could not restore.
  */
-const COPY_RULES: readonly RuleFactory[] = [
+export const COPY_RULES: readonly RuleFactory[] = [
   // What the source's format cannot say
   warnAboutLineEndings,
   keepZnodesUnfitForZkui,
@@ -40,17 +37,16 @@ const COPY_RULES: readonly RuleFactory[] = [
   guardUnstatedData,
 
   // Which writes belong to the job. The later groups raise no hazard for a write that is dropped here.
-  ({ partialCopies }) => partialCopies?.rule,
-  ({ hooks }) => hooks.flatMap(({ limits = [] }) => limits),
+  () => skipUncopiableParts,
+  ({ isListed }) => isListed && limitToListed(isListed),
   ({ createJobRule }) => createJobRule?.(),
   // This guard also sees the writes that a review leaves out.
   ({ raise, counters }) => guardTableVersions(raise, (current) => counters.raisesVersion(current)),
-  limitToReviewedWrites,
+  limitToSelection,
 
-  // What a plan or a review shows
-  (pass) => pass.recorder && measureWrites(pass),
-  describeForReview,
-  ({ reviewedValues }) => reviewedValues?.rule,
+  // What the stages have found in a value
+  guardKeptAcls,
+  () => warnAboutMarkedSettings,
 
   // The ACL of a new znode. After `chooseNewAcl`, `isCreate` is true for a create.
   ({ widening }) => widening?.guardCreates,
@@ -61,12 +57,11 @@ const COPY_RULES: readonly RuleFactory[] = [
 
   // Guards whose warnings a review must have shown. Add a new guard here.
   ({ valueChecks, raise }) => valueChecks?.createRule(raise),
-  ({ hooks }) => hooks.flatMap(({ guards = [] }) => guards),
+  guardIgnoredFields,
   guardExposingUpdates,
 
   // The token of a create covers its ACL and the warnings so far.
-  describeCreatesForReview,
-  checkReviewedCreates,
+  checkSelectedCreates,
 
   // Guards of the writes that remain
   guardUnwritableTargets,

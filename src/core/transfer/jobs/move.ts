@@ -12,7 +12,7 @@ import type { JobCheckpoint } from '../job-log.ts';
 import { concatenateSubtrees, toSourcePath } from '../mapped-subtrees.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { rebasePath } from '../../model/znode-path.ts';
-import { compareNodeRecords } from '../record.ts';
+import { compareNodeRecords, isEphemeralKind } from '../record.ts';
 import { createSelectionWalkFilter, filterSelectedEntries, openSubtreeForReading } from '../read-subtree.ts';
 import { throwIfRootPath, throwIfSystemPath } from '../path-guards.ts';
 import type { TransferJobRun } from '../run.ts';
@@ -20,8 +20,7 @@ import { asNodeRecord, isSkippedEntry } from '../source.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { executeWritePlan } from '../write/execute-plan.ts';
-import type { UncopiedNodeSummary } from '../write/planner.ts';
-import { skipZnode, type WriteRule } from '../write/step.ts';
+import { skipZnode, type WriteRule, type ZnodeStep } from '../write/step.ts';
 import { createDeleteStrategy } from '../write/strategy.ts';
 import { HIDDEN_ACL_MESSAGE, isKeptForHiddenAcl } from '../write/unsavable-znodes.ts';
 import { ZnodePairComparator } from './compare.ts';
@@ -34,6 +33,12 @@ import { estimateUndoBytes } from '../../model/undo-size.ts';
 const MAX_NAMED_COPIES = 10;
 
 type MoveSpec = Extract<JobSpec, { kind: 'move' }>;
+
+/** The number of znodes that are not copied to the target, and the first such relative path. */
+interface UncopiedNodeSummary {
+  nodes: number;
+  first: string | null;
+}
 
 const toSelection = ({ children }: MoveSpec): SelectedTransferZnode[] | null =>
   children?.map((path) => ({ path, below: true })) ?? null;
@@ -101,18 +106,28 @@ const validateTarget = (run: TransferJobRun, spec: MoveSpec): Promise<void> =>
 
 async function copySource(run: TransferJobRun, move: Move, from: JobCheckpoint | null): Promise<void> {
   const { spec, copies } = move;
+  const missing: UncopiedNodeSummary = { nodes: 0, first: null };
   const copy = {
     ...spec,
     removeExtra: false,
     only: toSelection(spec),
     copies,
+    reader: (step: ZnodeStep) => countUncopied(missing, step),
     beforeWrites: () => recordStart(run, move),
     createJobRule: () => (run.options.acl ? refuseMaskedAcls(spec) : predictKeptSources(run, spec)),
   };
-  const { missing, counterFailures } = await copySubtree(run, copy, from);
+  const counterFailures = await copySubtree(run, copy, from);
 
-  if (run.options.dryRun && missing.nodes > 0) throw createMoveIncompleteError(missing, spec, true);
+  if (missing.nodes > 0) throw createMoveIncompleteError(missing, spec, true);
   if (counterFailures > 0) throw new UsageError('CountersNotKept', jobMessages.countersNotKept({ n: counterFailures }));
+}
+
+function countUncopied(missing: UncopiedNodeSummary, { path, action, source }: ZnodeStep): void {
+  const record = asNodeRecord(source);
+  if (record === null || isEphemeralKind(record) || (action !== 'leave' && action !== 'fail')) return;
+
+  missing.nodes++;
+  missing.first ??= path;
 }
 
 /** Lets this run, and those that continue it, tell the copies from the target's other znodes. */

@@ -2,25 +2,19 @@
 
 import { isMostOfTarget } from '../../model/mass-deletion.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
-import type { LiveSubtreeRef } from '../api.ts';
 import type { TransferJobRun } from '../run.ts';
-
-interface CopyTarget {
-  readonly spec: { readonly to: LiveSubtreeRef; readonly removeExtra: boolean };
-  /** The size of the target, if the server had to count it. */
-  readonly targetNodes: number | null;
-}
+import type { PreparedCopy } from './copy-pass.ts';
 
 /** Records the number of the target's descendants. A plan also notes if the job would delete most of them. */
-export function recordTargetSize(run: TransferJobRun, { spec, targetNodes }: CopyTarget): void {
+export function recordTargetSize(run: TransferJobRun, { to, removeExtra, targetNodes }: PreparedCopy): void {
   const deleted = run.report.counts.remove;
-  if (!spec.removeExtra || deleted === 0) return;
+  if (!removeExtra || deleted === 0) return;
 
   const total = (targetNodes ?? countComparedZnodes(run)) - 1;
   run.targetNodes = total;
   if (!run.options.dryRun || !isMostOfTarget({ deleted, total })) return;
 
-  const paths = run.report.firstDeleted.map((path) => toAbsolutePath(spec.to.path, path));
+  const paths = run.report.firstDeleted.map((path) => toAbsolutePath(to.path, path));
   run.hazards.add([{ kind: 'deletesMost', count: deleted, paths, total }]);
 }
 

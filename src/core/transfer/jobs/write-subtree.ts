@@ -5,104 +5,104 @@ import { createRestoreStrategy } from '../archive/strategies.ts';
 import { selectKeysAndLeftovers } from '../config-files/job-rules.ts';
 import { lacksNullData } from '../import-guards.ts';
 import type { JobCheckpoint } from '../job-log.ts';
+import { toSourcePath } from '../mapped-subtrees.ts';
 import { policyAllowsRemoval } from '../options.ts';
-import type { OpenedSubtree } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
 import type { ZnodePairStream } from '../walk/pairs.ts';
 import { probeDenial } from '../write/denial-probe.ts';
 import { DeniedWritePredictor } from '../write/denied-writes.ts';
 import { executeWritePlan, type ExecuteWritePlanOptions } from '../write/execute-plan.ts';
 import { ExtraZnodeQueue, keepExtraZnodes } from '../write/extra-znodes.ts';
-import type { UncopiedNodeSummary } from '../write/planner.ts';
+import { describeForReview } from '../write/review.ts';
 import type { RuleContext } from '../write/rule-context.ts';
-import type { WriteRule } from '../write/step.ts';
+import type { ShowOptions } from '../write/show-steps.ts';
+import { changesValue, getShownAction, type WriteRule } from '../write/step.ts';
 import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 import { WideningGuard } from '../write/widening-guard.ts';
 import { preparePairs, preparePairsAgain } from './copy-pairs.ts';
-import { getPlanning, type CopyPass, type WriteSubtreeOptions } from './copy-pass.ts';
+import { isReviewed, type CopyPass, type PassOptions } from './copy-pass.ts';
 import { createCopyRules } from './copy-rules.ts';
+import { readSourceParentLimit } from './source-parent.ts';
 
-/** @returns For a dry run, a summary of the znodes that a real run would not copy to the target. */
-export async function writeSubtree(
-  run: TransferJobRun,
-  opened: OpenedSubtree,
-  options: WriteSubtreeOptions,
-): Promise<UncopiedNodeSummary> {
-  if (!run.options.dryRun) await options.beforeWrites?.();
-
-  if (options.only === null && (opened.incompleteParents?.paths.size ?? 0) > 0)
+export async function writeSubtree(run: TransferJobRun, options: PassOptions): Promise<void> {
+  if (options.only === null && (options.opened.incompleteParents?.paths.size ?? 0) > 0)
     run.report.warnOnce('lacksUnreadable', options.to.path);
 
-  const pass = await beginPass(run, opened, options);
+  const pass = await beginPass(run, options);
   const rules = createCopyRules(pass);
-  const uncopied = deletesExtraZnodesLast(pass)
-    ? await writeAndThenDelete(pass, rules)
-    : await writePairs(pass, rules, preparePairs(pass), pass.from);
-
-  for (const hooks of pass.hooks) await hooks.finish?.();
-  return uncopied;
+  if (deletesExtraZnodesLast(pass)) await writeAndThenDelete(pass, rules);
+  else await writePairs(pass, rules, preparePairs(pass), pass.checkpoint);
 }
 
-async function beginPass(run: TransferJobRun, opened: OpenedSubtree, options: WriteSubtreeOptions): Promise<CopyPass> {
-  const { to, trimLists, removeExtra, readSourceParentLimit } = options;
+async function beginPass(run: TransferJobRun, options: PassOptions): Promise<CopyPass> {
+  const { to, opened, trimLists, removeExtra, ignoresAccess } = options;
   const session = await run.endpoint(to).readIdentities();
   const { chroot } = await run.prepare(to);
-  const raise = run.hazards.below(to.path);
   const keys = trimLists && !removeExtra ? opened.keys : undefined;
 
   const context = {
     ...options,
     ...(keys && { removeExtra: true, removalScope: selectKeysAndLeftovers(keys) }),
     run,
-    opened,
     serverRoot: chroot + to.path,
     session,
-    copiesAcls: run.options.acl && opened.source.acls,
-    raise,
+    raise: run.hazards.below(to.path),
   };
   return {
     ...context,
-    hooks: options.beginPass(run),
-    widening: readSourceParentLimit && new WideningGuard({ raise, session, readSourceParentLimit }),
-    predictor: createDenialPredictor(context),
+    isListed: createListTest(context),
+    widening: ignoresAccess ? undefined : createWideningGuard(context),
+    predictor: ignoresAccess ? undefined : createDenialPredictor(context),
   };
+}
+
+/** A reviewed job is limited by its selection instead. */
+function createListTest(context: PassOptions & RuleContext): CopyPass['isListed'] {
+  const { savedPlan, recorder } = context;
+  const selection = recorder?.selection;
+  if (selection !== undefined) return (path) => selection.has(path);
+  return savedPlan && !isReviewed(context) ? (path) => savedPlan.find(context, path) !== undefined : undefined;
+}
+
+function createWideningGuard(context: RuleContext): WideningGuard | undefined {
+  const { run, opened, mappings, copiesAcls, session, raise } = context;
+  if (!copiesAcls || (run.hazards.accepts('widensAccess') && run.hazards.accepts('opensParent'))) return undefined;
+
+  const readLimit = (path: string) => readSourceParentLimit(run, context, opened, toSourcePath(mappings, path));
+  return new WideningGuard({ raise, session, readSourceParentLimit: readLimit });
 }
 
 function createDenialPredictor(context: RuleContext): DeniedWritePredictor | undefined {
   const { run, to, session, copiesAcls, policy } = context;
-  const planning = getPlanning(context);
-  if (planning === undefined || run.options.savedPlan === 'saving') return undefined;
+  const { dryRun, plannedLogin, isTargetReadOnly } = run.options;
+  if (!dryRun || plannedLogin === undefined || plannedLogin === 'other') return undefined;
 
   return new DeniedWritePredictor({
     session,
     copiesAcls,
     overwrites: policyAllowsRemoval(policy),
-    isPreview: planning === 'preview',
-    isDenied: run.options.isTargetReadOnly
+    isPreview: plannedLogin === 'unknown',
+    isDenied: isTargetReadOnly
       ? undefined
       : (path, permission) => probeDenial(run.endpoint(to), toAbsolutePath(to.path, path), permission),
   });
 }
 
 /** A review lists every deletion for the user to select, and a multi makes all of its writes or none. */
-function deletesExtraZnodesLast({ removeExtra, mode }: CopyPass): boolean {
-  const isAtomic = mode.kind === 'atomic' || (mode.kind === 'reviewed' && mode.selection.atomic);
-  return removeExtra && mode.kind !== 'review' && !isAtomic;
+function deletesExtraZnodesLast({ removeExtra, review, selection, isTransaction }: CopyPass): boolean {
+  return removeExtra && review !== 'list' && isTransaction !== true && selection?.atomic !== true;
 }
 
 /** Creates and updates znodes first, and then deletes the extra ones. */
-async function writeAndThenDelete(pass: CopyPass, rules: readonly WriteRule[]): Promise<UncopiedNodeSummary> {
-  const { run, from } = pass;
+async function writeAndThenDelete(pass: CopyPass, rules: readonly WriteRule[]): Promise<void> {
+  const { run, checkpoint: from } = pass;
   const extras = new ExtraZnodeQueue(pass.session, pass.copiesAcls, from !== null);
   const removal = from?.phase === 'removing' ? from : null;
 
   // A stored checkpoint can include deletions. They are found again.
   const writing = from && { ...from, postponed: from.postponed.filter(({ act }) => act !== 'remove') };
-  const missing =
-    removal === null
-      ? await writePairs(pass, rules, extras.holdBack(preparePairs(pass)), writing)
-      : { nodes: 0, first: null };
-  if (extras.isEmpty) return missing;
+  if (removal === null) await writePairs(pass, rules, extras.holdBack(preparePairs(pass)), writing);
+  if (extras.isEmpty) return;
 
   const keepsExtraZnodes = removal === null && hasFailedWrites(run);
   if (!keepsExtraZnodes) run.phase = 'removing';
@@ -111,7 +111,6 @@ async function writeAndThenDelete(pass: CopyPass, rules: readonly WriteRule[]): 
   const pairs = extras.release(() => preparePairsAgain(pass, removal?.at ?? null), removal);
   const lastRule = keepsExtraZnodes ? keepExtraZnodes : pass.predictor?.rule;
   await executeWritePlan(run, pairs, toPlanOptions(pass, rules.concat(lastRule ?? []), removal));
-  return missing;
 }
 
 /** A plan that will refuse the job also lists the deletions, because they follow once the user has removed the cause. */
@@ -126,12 +125,11 @@ async function writePairs(
   rules: readonly WriteRule[],
   pairs: ZnodePairStream,
   from: JobCheckpoint | null,
-): Promise<UncopiedNodeSummary> {
+): Promise<void> {
   const { run, differences, widening, predictor } = pass;
   const options = toPlanOptions(pass, rules.concat(predictor?.rule ?? []), from);
-  const uncopied = await executeWritePlan(run, pairs, { ...options, differences, widening });
+  await executeWritePlan(run, pairs, { ...options, differences, widening });
   differences?.reportBefore(run, null);
-  return uncopied;
 }
 
 function toPlanOptions(
@@ -139,7 +137,7 @@ function toPlanOptions(
   rules: readonly WriteRule[],
   from: JobCheckpoint | null,
 ): ExecuteWritePlanOptions {
-  const { to, copiesAcls, counters, mode, only, hooks } = pass;
+  const { to, copiesAcls, counters, selection, isTransaction, only, readers } = pass;
   return {
     target: to,
     strategy: createStrategy(pass),
@@ -147,11 +145,19 @@ function toPlanOptions(
     acls: copiesAcls,
     from,
     counters,
-    selection: mode.kind === 'reviewed' ? mode.selection : undefined,
-    isAtomic: mode.kind === 'atomic',
+    selection,
+    isTransaction,
     isSelection: only !== null,
-    inspectResult: (item) => hooks.reduce((result, each) => each.inspectResult?.(result) ?? result, item),
+    announcesWarnings: pass.kind === 'write',
+    readers,
+    describe: chooseDescription(pass),
   };
+}
+
+function chooseDescription(pass: CopyPass): ShowOptions['describe'] {
+  if (pass.review === 'list') return (step) => describeForReview(pass, step);
+  if (pass.patch === undefined) return undefined;
+  return (step) => (changesValue(getShownAction(step), step) ? { ...step.findings.patch } : {});
 }
 
 function createStrategy(pass: CopyPass): NodeWriteStrategy {

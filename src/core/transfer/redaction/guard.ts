@@ -10,6 +10,12 @@ import type { WriteOptions } from '../options.ts';
 import type { OpenedSubtree } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
 
+interface RedactedImport extends WriteOptions {
+  readonly opened: OpenedSubtree;
+  readonly to: LiveSubtreeRef;
+  readonly only: readonly SelectedTransferZnode[] | null;
+}
+
 const isRedacted = ({ file }: OpenedSubtree): boolean => file?.metadata.isRedacted === true;
 
 /** @throws UsageError BadOptions for a redacted export, whose placeholders would be offered as differences. */
@@ -23,11 +29,11 @@ export function assertComparable(side: OpenedSubtree): void {
  *
  * @throws UsageError BadOptions if the source is a redacted export, and its target exists.
  */
-export async function restrictRedactedImport<Spec extends WriteOptions & { readonly to: LiveSubtreeRef }>(
+export async function restrictRedactedImport<Spec extends RedactedImport>(
   run: TransferJobRun,
   spec: Spec,
-  { opened, only }: { readonly opened: OpenedSubtree; readonly only: readonly SelectedTransferZnode[] | null },
 ): Promise<Spec> {
+  const { opened, only } = spec;
   if (!isRedacted(opened)) return spec;
 
   // The start zxid tells a resumed job that it has passed this check, and has created the target itself.

@@ -1,4 +1,4 @@
-/** Describes the writes of a pass as a plan shows them. Saving and applying use this same code. */
+/** Describes the steps of a dry run as a plan shows them. Saving and applying use this same code. */
 
 import { maskDigestHashes } from '../../model/acl-comparison.ts';
 import { formatAcl, type Acl } from '../../model/acl.ts';
@@ -7,18 +7,15 @@ import { formatPatch, PATCH_LABELS } from '../../model/format-patch.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import type { ListedLine, ListedSetting, ValueDetails } from '../../model/value-details.ts';
 import { formatHexId } from '../../model/zxid.ts';
-import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { SECRET_MASK } from '../../values/secrets.ts';
-import type { JobNodeResult, LiveSubtreeRef, SubtreeRef } from '../api.ts';
+import type { LiveSubtreeRef, SubtreeRef } from '../api.ts';
 import type { NodeRecord } from '../record.ts';
-import { changesData, type ValueChange } from '../values/map-pairs.ts';
-import { writesData } from '../values/patch-writes.ts';
-import type { ValueComparer } from '../values/ports.ts';
-import type { ExtendedJob } from '../write/extensions.ts';
-import { isCreate, type WriteRule } from '../write/step.ts';
+import { asNodeRecord } from '../source.ts';
+import type { CopySides } from '../write/rule-context.ts';
+import { changesValue, getShownAction, type ZnodeStep } from '../write/step.ts';
 import type { PlannedData, PlannedSetting, PlannedZnode } from './plan.ts';
 
-const ACTIONS: Partial<Record<JobNodeResult['action'], PlannedZnode['action']>> = {
+const ACTIONS: Partial<Record<ZnodeStep['action'], PlannedZnode['action']>> = {
   create: 'create',
   change: 'update',
   remove: 'delete',
@@ -29,7 +26,7 @@ const NULL_DATA_NOTE = 'one of the values is empty, and the other is null';
 export const isLiveSource = (side: SubtreeRef): side is LiveSubtreeRef =>
   side.kind === 'live' && side.source.asOfMs === undefined;
 
-export const toPlannedPath = ({ to }: ExtendedJob, relative: string): string =>
+export const toPlannedPath = ({ to }: CopySides, relative: string): string =>
   escapeForDisplay(toAbsolutePath(to.path, relative));
 
 export const formatVersion = (record: NodeRecord | null): string | undefined =>
@@ -72,64 +69,38 @@ export function toPlannedData({ settings = [], lines = [], ...flags }: ValueDeta
   };
 }
 
-interface SeenZnode {
-  readonly versions: Pick<PlannedZnode, 'targetVersion' | 'sourceVersion'>;
-  readonly data: PlannedData;
-  readonly oldAcl: readonly Acl[];
-  readonly ttlMs: bigint | null;
-  newAcl: readonly Acl[];
+export type PlannedVersions = Pick<PlannedZnode, 'targetVersion' | 'sourceVersion'>;
+
+export const describeVersions = ({ from }: CopySides, { source, target }: ZnodeStep): PlannedVersions => ({
+  targetVersion: formatVersion(asNodeRecord(target)),
+  sourceVersion: isLiveSource(from) ? formatVersion(asNodeRecord(source)) : undefined,
+});
+
+/** Returns null if the step is no write. */
+export function describeStep(sides: CopySides, step: ZnodeStep): PlannedZnode | null {
+  const shownAction = getShownAction(step);
+  const action = ACTIONS[shownAction];
+  if (action === undefined) return null;
+
+  const data = toPlannedData(step.findings.patch ?? {});
+  const isUnexplained = action === 'update' && Object.keys(data).length === 0;
+  return {
+    path: toPlannedPath(sides, step.path),
+    action,
+    ...(changesValue(shownAction, step) && (isUnexplained ? { notes: [NULL_DATA_NOTE] } : data)),
+    ...describeModeAndAcl(step),
+    ...describeVersions(sides, step),
+  };
 }
 
-export class WriteDescriber {
-  readonly #job: ExtendedJob;
-  readonly #compareValues: ValueComparer;
-  /** The znodes that have no result yet, without their data. */
-  readonly #seen = new Map<string, SeenZnode>();
+function describeModeAndAcl({ want, target, newAcl, differences }: ZnodeStep): Pick<PlannedZnode, 'mode' | 'acl'> {
+  if (want === null) return {};
 
-  constructor(job: ExtendedJob, compareValues: ValueComparer) {
-    this.#job = job;
-    this.#compareValues = compareValues;
+  if (newAcl !== null) {
+    const mode = want.ttlMs === null ? want.kind : `${want.kind} of ${want.ttlMs} ms`;
+    return { ...(want.kind !== 'persistent' && { mode }), acl: { new: formatPlannedAcl(newAcl.acl) } };
   }
 
-  *observe(change: ValueChange): TimeSlicedTask {
-    const { path, a: target, b: source } = change;
-    const sourceVersion = isLiveSource(this.#job.from) ? formatVersion(source) : undefined;
-    this.#seen.set(path, {
-      versions: { targetVersion: formatVersion(target), sourceVersion },
-      data: changesData(change) ? toPlannedData(yield* this.#compareValues(change)) : {},
-      oldAcl: target?.acl ?? [],
-      newAcl: source?.acl ?? [],
-      ttlMs: source?.ttlMs ?? null,
-    });
-  }
-
-  /** The ACL of a new znode is chosen after its pair was observed. */
-  readonly noteNewAcl: WriteRule = (step) => {
-    const seen = this.#seen.get(step.path);
-    if (seen !== undefined && isCreate(step)) seen.newAcl = step.newAcl.acl;
-    return step;
-  };
-
-  /** Returns null if the result is no write. */
-  describe(item: JobNodeResult): PlannedZnode | null {
-    const seen = this.#seen.get(item.path);
-    const action = ACTIONS[item.plannedAction ?? item.action];
-    this.#seen.delete(item.path);
-    if (action === undefined || seen === undefined) return null;
-
-    const isUnexplained = action === 'update' && Object.keys(seen.data).length === 0;
-    const data = isUnexplained ? { notes: [NULL_DATA_NOTE] } : seen.data;
-    const mode = seen.ttlMs === null ? item.kind : `${item.kind} of ${seen.ttlMs} ms`;
-    return {
-      path: toPlannedPath(this.#job, item.path),
-      action,
-      ...(writesData(item) && data),
-      ...(action === 'create' && item.kind !== 'persistent' && { mode }),
-      ...(action === 'create' && { acl: { new: formatPlannedAcl(seen.newAcl) } }),
-      ...(item.differences.includes('acl') && {
-        acl: { old: formatPlannedAcl(seen.oldAcl), new: formatPlannedAcl(seen.newAcl) },
-      }),
-      ...seen.versions,
-    };
-  }
+  if (!differences.includes('acl')) return {};
+  return { acl: { old: formatPlannedAcl(asNodeRecord(target)?.acl ?? []), new: formatPlannedAcl(want.acl ?? []) } };
 }

@@ -3,64 +3,66 @@
  * file. The writes are then tied to the job's own plan. The file only ever takes writes away from the job.
  */
 
-import { mapPairs } from '../values/map-pairs.ts';
-import type { SecretPathTest } from '../values/ports.ts';
-import type { PairStage } from '../walk/pairs.ts';
-import type { ExtendedJob, WriteExtension, WritePassHooks } from '../write/extensions.ts';
-import { toPlannedPath } from './describe-writes.ts';
-import { limitToListed } from './limit-writes.ts';
-import { PartSelector } from './part-selector.ts';
-import { PinnedWrites } from './pinned-writes.ts';
+import type { ValueStage } from '../values/map-pairs.ts';
+import { toMaskedZnode } from '../values/masked-znode.ts';
+import type { SecretPathTest, ValueComparer } from '../values/ports.ts';
+import { createChangeComparer } from '../values/value-comparers.ts';
+import type { CopySides, RuleContext } from '../write/rule-context.ts';
+import { hasPlannedResult } from './compare-znodes.ts';
+import { formatVersion, toPlannedPath } from './describe-writes.ts';
+import { selectPlannedParts } from './part-selector.ts';
 import { PlanCheck } from './plan-check.ts';
 import type { PlannedZnode, SavedPlan } from './plan.ts';
 import { checkSides } from './sides.ts';
 
-export class PlanFollower implements WriteExtension {
+declare module '../api.ts' {
+  interface SavedPlanFields {
+    /** The plan that the job applies. */
+    readonly savedPlan?: PlanFollower | undefined;
+  }
+}
+
+export class PlanFollower {
+  readonly compareValues: ValueComparer;
   readonly #plan: SavedPlan;
   readonly #isSecretPath: SecretPathTest;
   readonly #byPath: ReadonlyMap<string, PlannedZnode>;
-  readonly #pinned = new PinnedWrites();
 
   constructor(plan: SavedPlan, isSecretPath: SecretPathTest) {
+    this.compareValues = createChangeComparer(isSecretPath);
     this.#plan = plan;
     this.#isSecretPath = isSecretPath;
     this.#byPath = new Map(plan.znodes.map((znode) => [znode.path, znode]));
   }
 
-  prepare(job: ExtendedJob): Promise<void> {
-    return checkSides(job, this.#plan);
+  /** @throws UsageError PlanMismatch */
+  checkSides(sides: CopySides): Promise<void> {
+    return checkSides(sides, this.#plan);
   }
 
-  beginPass(job: ExtendedJob): WritePassHooks {
-    const find = (relative: string) => this.#byPath.get(toPlannedPath(job, relative));
-    const isListed = (relative: string): boolean => find(relative) !== undefined;
-    const check = job.run.options.dryRun ? new PlanCheck(job, this.#plan, this.#isSecretPath) : null;
-    const parts = new PartSelector(job, this.#isSecretPath);
+  find(sides: CopySides, relative: string): PlannedZnode | undefined {
+    return this.#byPath.get(toPlannedPath(sides, relative));
+  }
 
-    const stage: PairStage = (pairs) =>
-      mapPairs(job, pairs, function* follow(change) {
-        const planned = find(change.path);
-        if (planned === undefined) return;
+  /** The stage leaves out what the plan has left out. In a dry run, it also finds the writes that are made already. */
+  createStage(context: RuleContext): ValueStage {
+    const isSecretPath = this.#isSecretPath;
+    const find = (relative: string) => this.find(context, relative);
 
-        const source = yield* parts.select(planned, change);
-        if (check !== null) yield* check.observe(planned, { ...change, b: source ?? change.b });
-        return source;
-      });
-    // The window's job is tied to its own review.
-    if (job.isReviewed) return { stage };
+    return function* (change) {
+      const { path, a: target } = change;
+      const planned = find(path);
+      if (planned === undefined || target === null) return;
 
-    const { tools } = job.run.deps;
-    const pins = check === null ? this.#pinned.enforce(tools, isListed) : this.#pinned.record(tools, isListed);
-    return {
-      stage,
-      limits: [limitToListed(isListed), parts.guardExposure, pins.limit],
-      guards: check === null ? [pins.guard] : [pins.guard, check.describer.noteNewAcl],
-      inspectResult(item) {
-        const planned = find(item.path);
-        if (planned !== undefined) check?.addResult(planned, item);
-        return item;
-      },
-      finish: async () => check?.finish(),
+      const selected = yield* selectPlannedParts(planned, change, context.copiesAcls, isSecretPath);
+      if (!context.run.options.dryRun || formatVersion(target) === planned.targetVersion) return selected;
+
+      const znode = toMaskedZnode({ ...change, b: selected.source ?? change.b }, isSecretPath);
+      return (yield* hasPlannedResult(planned, target, znode)) ? { ...selected, hasPlannedResult: true } : selected;
     };
+  }
+
+  createCheck(sides: CopySides): PlanCheck {
+    return new PlanCheck(sides, this.#plan, (relative) => this.find(sides, relative));
   }
 }

@@ -7,10 +7,8 @@ import { copyStoredSettings } from '../values/copy-settings.ts';
 import { listSettings } from '../../values/fields/list-settings.ts';
 import { changesData, type ValueChange } from '../values/map-pairs.ts';
 import { toMaskedZnode } from '../values/masked-znode.ts';
-import type { SecretPathTest } from '../values/ports.ts';
-import { wouldExposeValue } from '../write/acl-rules.ts';
-import type { ExtendedJob } from '../write/extensions.ts';
-import { addWarnings, skipZnode, type WriteRule } from '../write/step.ts';
+import type { InspectedValue, SecretPathTest } from '../values/ports.ts';
+import { keepTargetAcl } from '../write/partial-copies.ts';
 import { toPlannedSetting } from './describe-writes.ts';
 import type { PlannedSetting, PlannedZnode } from './plan.ts';
 
@@ -32,40 +30,21 @@ export function* copyListedSettings(
   return 'data' in copied ? copied.data : source;
 }
 
-export class PartSelector {
-  readonly #job: ExtendedJob;
-  readonly #isSecretPath: SecretPathTest;
-  /** The znodes that keep an ACL with more readers than their source has. */
-  readonly #exposed = new Set<string>();
+export function* selectPlannedParts(
+  planned: PlannedZnode,
+  change: ValueChange,
+  copiesAcls: boolean,
+  isSecretPath: SecretPathTest,
+): TimeSlicedTask<InspectedValue> {
+  const { a: target, b: source } = change;
+  if (target === null || source === null) return {};
 
-  constructor(job: ExtendedJob, isSecretPath: SecretPathTest) {
-    this.#job = job;
-    this.#isSecretPath = isSecretPath;
-  }
-
-  /** Returns the record that replaces the source's, if any. */
-  *select(planned: PlannedZnode, change: ValueChange): TimeSlicedTask<NodeRecord | undefined> {
-    const { path, a: target, b: source } = change;
-    if (target === null || source === null) return undefined;
-
-    const copiesSettings = planned.onlyListedSettings === true && changesData(change);
-    const wanted = copiesSettings
-      ? { ...source, data: yield* copyListedSettings(planned, change, target.data, source.data, this.#isSecretPath) }
-      : source;
-    if (!this.#job.copiesAcls || source.defaultAcl === true || !keepsAcl(planned, source, target)) return wanted;
-
-    if (wouldExposeValue(source, target.acl)) this.#exposed.add(path);
-    return { ...wanted, acl: target.acl, aclMasked: target.aclMasked, defaultAcl: true };
-  }
-
-  readonly guardExposure: WriteRule = (step) => {
-    if (step.action !== 'change' || !this.#exposed.has(step.path)) return step;
-
-    const { run, to } = this.#job;
-    return run.hazards.below(to.path)('exposesValue', step.path)
-      ? addWarnings(step, 'exposesValue')
-      : skipZnode(step, 'exposesValue', null, false);
-  };
+  const copiesSettings = planned.onlyListedSettings === true && changesData(change);
+  const wanted = copiesSettings
+    ? { ...source, data: yield* copyListedSettings(planned, change, target.data, source.data, isSecretPath) }
+    : source;
+  const keepsOwnAcl = copiesAcls && source.defaultAcl !== true && keepsAcl(planned, source, target);
+  return keepsOwnAcl ? keepTargetAcl(wanted, target) : { source: wanted };
 }
 
 /** A login without ADMIN cannot see that two ACLs differ only in their hashes, so its plan leaves those alone. */

@@ -1,4 +1,4 @@
-/** Compares a pass that writes nothing with a saved plan. */
+/** Compares the steps of a dry run with a saved plan. */
 
 import { joinMessages, prefixMessage, type KeyedMessage } from '../../base/keyed-message.ts';
 import { znodeExists } from '../../client/znode-existence.ts';
@@ -7,68 +7,56 @@ import { escapeForDisplay, unescapeDisplayText } from '../../model/display-escap
 import { UsageError } from '../../model/errors.ts';
 import { isUnwritable } from '../../model/skip-reasons.ts';
 import { findPathViolation, isInSubtree } from '../../model/znode-path.ts';
-import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
-import type { JobNodeResult } from '../api.ts';
-import type { ValueChange } from '../values/map-pairs.ts';
-import { toMaskedZnode } from '../values/masked-znode.ts';
-import type { SecretPathTest } from '../values/ports.ts';
-import { createChangeComparer } from '../values/value-comparers.ts';
 import { listMissingParents } from '../write/create-parents.ts';
-import type { ExtendedJob } from '../write/extensions.ts';
 import { describeUnwritable } from '../write/node-reports.ts';
-import { compareVersions, compareWrites, hasPlannedResult } from './compare-znodes.ts';
-import { formatVersion, isLiveSource, WriteDescriber } from './describe-writes.ts';
+import type { CopySides } from '../write/rule-context.ts';
+import type { StepReader } from '../write/show-steps.ts';
+import { isReported, type ReportedStep } from '../write/step.ts';
+import { compareVersions, compareWrites } from './compare-znodes.ts';
+import { describeStep, describeVersions, type PlannedVersions } from './describe-writes.ts';
 import type { PlannedZnode, SavedPlan } from './plan.ts';
 
 const MAX_NAMED_DIFFERENCES = 20;
 
-interface ListedZnodeState extends Pick<PlannedZnode, 'targetVersion' | 'sourceVersion'> {
+interface ListedZnodeState extends PlannedVersions {
   readonly hasResult: boolean;
 }
 
 export class PlanCheck {
-  readonly describer: WriteDescriber;
-  readonly #job: ExtendedJob;
+  readonly #job: CopySides;
   readonly #plan: SavedPlan;
-  readonly #isSecretPath: SecretPathTest;
+  readonly #find: (relative: string) => PlannedZnode | undefined;
   readonly #states = new Map<PlannedZnode, ListedZnodeState>();
   /** Null for a znode that is as the plan shows it. */
   readonly #verdicts = new Map<PlannedZnode, KeyedMessage | null>();
 
-  constructor(job: ExtendedJob, plan: SavedPlan, isSecretPath: SecretPathTest) {
-    this.describer = new WriteDescriber(job, createChangeComparer(isSecretPath));
+  constructor(job: CopySides, plan: SavedPlan, find: (relative: string) => PlannedZnode | undefined) {
     this.#job = job;
     this.#plan = plan;
-    this.#isSecretPath = isSecretPath;
+    this.#find = find;
   }
 
-  *observe(planned: PlannedZnode, change: ValueChange): TimeSlicedTask {
-    const { a: target, b: source } = change;
-    const targetVersion = formatVersion(target);
-    const sourceVersion = isLiveSource(this.#job.from) ? formatVersion(source) : undefined;
-    const isWritten = target !== null && targetVersion !== planned.targetVersion;
-    const znode = toMaskedZnode(change, this.#isSecretPath);
-    const hasResult = isWritten && (yield* hasPlannedResult(planned, target, znode));
+  readonly read: StepReader = (step) => {
+    const planned = this.#find(step.path);
+    if (planned === undefined) return;
 
-    this.#states.set(planned, { targetVersion, sourceVersion, hasResult });
-    yield* this.describer.observe(change);
-  }
+    const hasResult = step.findings.hasPlannedResult === true;
+    this.#states.set(planned, { ...describeVersions(this.#job, step), hasResult });
+    // Of two steps for a znode, each must pass.
+    if (isReported(step) && step.reason !== 'below' && this.#verdicts.get(planned) == null)
+      this.#verdicts.set(planned, this.#judge(planned, step));
+  };
 
-  addResult(planned: PlannedZnode, item: JobNodeResult): void {
-    // Of two results for a znode, each must pass.
-    if (this.#verdicts.get(planned) == null) this.#verdicts.set(planned, this.#judge(planned, item));
-  }
-
-  #judge(planned: PlannedZnode, item: JobNodeResult): KeyedMessage | null {
-    const write = this.describer.describe(item);
-    if (item.action === 'same') return this.#judgeUnwritten(planned);
+  #judge(planned: PlannedZnode, step: ReportedStep): KeyedMessage | null {
+    if (step.action === 'same') return this.#judgeUnwritten(planned);
 
     // The hazard `writeFails` refuses a forbidden write with its explanation, unless the job would keep going.
-    const isRefusedAnyway = isUnwritable(item) && !this.#job.run.hazards.accepts('writeFails');
-    if (write !== null && (item.action !== 'fail' || isRefusedAnyway)) return compareWrites(planned, write);
+    const write = describeStep(this.#job, step);
+    const isRefusedAnyway = isUnwritable(step) && !this.#job.run.hazards.accepts('writeFails');
+    if (write !== null && (step.action !== 'fail' || isRefusedAnyway)) return compareWrites(planned, write);
 
-    const state = item.reason === 'unreadable' ? undefined : this.#states.get(planned);
-    return (state && compareVersions(planned, state)) ?? planMessages.skipped({ reason: describeUnwritable(item) });
+    const state = step.reason === 'unreadable' ? undefined : this.#states.get(planned);
+    return (state && compareVersions(planned, state)) ?? planMessages.skipped({ reason: describeUnwritable(step) });
   }
 
   /** Judges a znode that equals its source. */
@@ -78,7 +66,7 @@ export class PlanCheck {
     return (state && compareVersions(planned, state)) ?? planMessages.notWritten();
   }
 
-  /** A review does not report identical znodes, and no pass reports one that neither side has. */
+  /** Judges a znode that the job ignores, or that neither side has. */
   async #judgeUnreported(planned: PlannedZnode): Promise<KeyedMessage | null> {
     if (planned.action !== 'delete') return this.#judgeUnwritten(planned);
 

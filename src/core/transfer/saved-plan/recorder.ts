@@ -1,4 +1,4 @@
-/** Follows a dry run, and turns it into a plan. */
+/** Turns the steps of a dry run into a saved plan. */
 
 import { InvariantError } from '../../base/invariant.ts';
 import { describeHazard, labelHazard } from '../../model/hazard-refusal.ts';
@@ -6,12 +6,12 @@ import type { HazardFinding, HazardKind } from '../../model/hazards.ts';
 import { escapeForDisplay } from '../../model/display-escape.ts';
 import { isUncomparedKind } from '../../model/job-warnings.ts';
 import { isMostOfTarget } from '../../model/mass-deletion.ts';
-import type { JobNodeResult, JobResult, SelectedTransferZnode } from '../api.ts';
-import { mapPairs } from '../values/map-pairs.ts';
+import type { JobResult, SelectedTransferZnode } from '../api.ts';
 import type { ValueComparer } from '../values/ports.ts';
-import type { ExtendedJob, WriteExtension, WritePassHooks } from '../write/extensions.ts';
-import { WriteDescriber } from './describe-writes.ts';
-import { limitToListed } from './limit-writes.ts';
+import type { CopySides } from '../write/rule-context.ts';
+import type { StepReader } from '../write/show-steps.ts';
+import { isWrite, type ZnodeStep } from '../write/step.ts';
+import { describeStep } from './describe-writes.ts';
 import {
   createPlanTooLargeError,
   MAX_PLAN_LENGTH,
@@ -37,51 +37,42 @@ const isShown = (kind: HazardKind): boolean => !LOGIN_HAZARDS.includes(kind) && 
 /** The znodes that a review has selected, by their relative paths. */
 export type PlanSelection = ReadonlyMap<string, Pick<SelectedTransferZnode, 'settings' | 'keepsAcl'>>;
 
-export class PlanRecorder implements WriteExtension {
-  readonly #compareValues: ValueComparer;
-  readonly #selection: PlanSelection | undefined;
+declare module '../api.ts' {
+  interface SavedPlanFields {
+    /** Turns a dry run into a saved plan. */
+    readonly recorder?: PlanRecorder | undefined;
+  }
+}
+
+export class PlanRecorder {
+  readonly compareValues: ValueComparer;
+  readonly selection: PlanSelection | undefined;
+  readonly #znodes: PlannedZnode[] = [];
   #sides: PlanSides | undefined;
-  #znodes: PlannedZnode[] = [];
   #length = 0;
 
   /** @param compareValues It must mask secrets, as that of `--patch` does. */
   constructor(compareValues: ValueComparer, selection?: PlanSelection) {
-    this.#compareValues = compareValues;
-    this.#selection = selection;
+    this.compareValues = compareValues;
+    this.selection = selection;
   }
 
-  async prepare(job: ExtendedJob): Promise<void> {
-    this.#sides = await recordSides(job);
+  async recordSides(sides: CopySides): Promise<void> {
+    this.#sides = await recordSides(sides);
   }
 
-  beginPass(job: ExtendedJob): WritePassHooks {
-    const describer = new WriteDescriber(job, this.#compareValues);
-    const selection = this.#selection;
-    const checkSize = (): void => {
+  /** The reader throws UsageError BadPlan as soon as the plan is too large. */
+  createReader(sides: CopySides): StepReader {
+    return (step) => {
+      const znode = describeStep(sides, step);
+      if (znode !== null) this.#add(znode, step);
       if (this.#znodes.length > MAX_PLAN_ZNODES || this.#length > MAX_PLAN_LENGTH) throw createPlanTooLargeError();
     };
-    this.#znodes = [];
-    this.#length = 0;
-
-    return {
-      stage: (pairs) =>
-        mapPairs(job, pairs, function* describe(change) {
-          checkSize();
-          if (selection?.has(change.path) !== false) yield* describer.observe(change);
-        }),
-      limits: selection ? [limitToListed((path) => selection.has(path))] : [],
-      guards: [describer.noteNewAcl],
-      inspectResult: (item) => {
-        const znode = describer.describe(item);
-        if (znode !== null) this.#add(znode, item);
-        return item;
-      },
-      finish: () => Promise.resolve().then(checkSize),
-    };
   }
 
-  #add({ targetVersion, sourceVersion, ...znode }: PlannedZnode, { path, warnings = [] }: JobNodeResult): void {
-    const { settings, keepsAcl } = this.#selection?.get(path) ?? {};
+  #add({ targetVersion, sourceVersion, ...znode }: PlannedZnode, step: ZnodeStep): void {
+    const warnings = isWrite(step) ? (step.warnings ?? []) : [];
+    const { settings, keepsAcl } = this.selection?.get(step.path) ?? {};
     const hazards = [...new Set(warnings.filter(isShown))].map((kind) => labelHazard(kind).text);
     this.#length += JSON.stringify(znode).length;
     this.#znodes.push({

@@ -8,7 +8,7 @@ import { UsageError } from '../../model/errors.ts';
 import type { LiveSubtreeRef, SubtreeRef } from '../api.ts';
 import { getPathWithChroot } from '../path-guards.ts';
 import { getSubtreeRoot } from '../read-subtree.ts';
-import type { ExtendedJob } from '../write/extensions.ts';
+import type { CopySides } from '../write/rule-context.ts';
 import { isLiveSource } from './describe-writes.ts';
 import type { PlanSide, SavedPlan } from './plan.ts';
 
@@ -17,13 +17,13 @@ export type PlanSides = Pick<SavedPlan, 'source' | 'target' | 'fingerprints'>;
 /** A file's folder says nothing to the reader, and may reveal a user's name. */
 const toFileName = (file: string): string => file.split(/[\\/]/).findLast((name) => name !== '') ?? file;
 
-async function describeSide({ run }: ExtendedJob, side: SubtreeRef): Promise<PlanSide> {
+async function describeSide({ run }: CopySides, side: SubtreeRef): Promise<PlanSide> {
   const name = side.kind === 'live' ? side.source.name : side.input.name;
   if (!isLiveSource(side)) return { name: toFileName(name), path: escapeForDisplay(getSubtreeRoot(side)) };
   return { name, path: escapeForDisplay(getPathWithChroot({ client: await run.prepare(side), path: side.path })) };
 }
 
-export async function recordSides(job: ExtendedJob): Promise<PlanSides> {
+export async function recordSides(job: CopySides): Promise<PlanSides> {
   const { run, from, to } = job;
   const readFingerprint = async (side: LiveSubtreeRef) => {
     await run.prepare(side);
@@ -42,12 +42,12 @@ export async function recordSides(job: ExtendedJob): Promise<PlanSides> {
 }
 
 /** @throws UsageError PlanMismatch if the job has other paths or ensembles than the plan. */
-export async function checkSides(job: ExtendedJob, plan: PlanSides): Promise<void> {
+export async function checkSides(job: CopySides, plan: PlanSides): Promise<void> {
   const problem = await findOtherSide(job, plan);
   if (problem !== null) throw new UsageError('PlanMismatch', problem);
 }
 
-async function findOtherSide(job: ExtendedJob, plan: PlanSides): Promise<KeyedMessage | null> {
+async function findOtherSide(job: CopySides, plan: PlanSides): Promise<KeyedMessage | null> {
   const { run, from, to } = job;
   const isOther = async (side: LiveSubtreeRef, fingerprint: PlanSides['fingerprints']['source']): Promise<boolean> => {
     const match = await run.endpoint(side).read((client) => compareWithFingerprint(client, fingerprint));

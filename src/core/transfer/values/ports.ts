@@ -4,6 +4,7 @@ import type { IgnoredField } from '../../model/ignored-fields.ts';
 import type { ValueDetails } from '../../model/value-details.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import type { ZnodeSiblings } from '../../values/znode-secrets.ts';
+import type { SettingsRefusal, ZnodeFindings } from '../findings.ts';
 import type { NodeRecord } from '../record.ts';
 
 /** A znode whose data differs, or which only one side has. */
@@ -41,4 +42,8 @@ export type SettingsCopier = (
   copy: SettingsToCopy,
 ) => TimeSlicedTask<{ readonly data: Uint8Array | null } | { readonly reason: SettingsRefusal }>;
 
-export type SettingsRefusal = 'settingsUnreadable' | 'settingsUnwritable';
+/** What a stage has found. `source` replaces the record of the source. */
+export type InspectedValue = ZnodeFindings & { readonly source?: NodeRecord };
+
+/** Leaves the settings of `--ignore-field` as the target has them. Here `a` is the target. */
+export type IgnoredFieldsKeeper = (change: ComparedValues) => TimeSlicedTask<InspectedValue | void>;

@@ -2,6 +2,7 @@
 
 import type { Acl } from '../../model/acl.ts';
 import { compareInTraversalOrder } from '../../model/relative-path.ts';
+import type { ZnodeFindings } from '../findings.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 
 /**
@@ -13,11 +14,10 @@ export interface ZnodeEntryPair {
   readonly b: ZnodeRecordOrSkippedEntry | null;
   /** Replaces both entries if a later pass writes the znode. Its new children already inherit this ACL. */
   readonly plannedAcl?: readonly Acl[];
+  readonly findings?: ZnodeFindings;
 }
 
 export type ZnodePairStream = AsyncIterable<readonly ZnodeEntryPair[]>;
-/** Prepares pairs for the decision. Unlike a rule, a stage may read, wait, look ahead, or replace a source. */
-export type PairStage = (pairs: ZnodePairStream) => ZnodePairStream;
 export type ZnodeEntryStream = AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>;
 
 /** Reads a stream of batches one entry at a time. Only loading the next batch is asynchronous. */

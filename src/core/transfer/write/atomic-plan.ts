@@ -137,7 +137,7 @@ class PlannedTransaction {
   /** The plan had no conflict and no impossible write, so another client has caused this one. */
   #checkSkipped(path: string, report: NodeWriteReport, isImpossible: boolean): void {
     if (report.action === 'fail' && report.reason === 'exists') throw createConflictError(path, report.differences);
-    const breaksSavedPlan = this.#deps.run.options.savedPlan === 'applying' && report.reason === 'changed';
+    const breaksSavedPlan = this.#deps.isStrict && report.reason === 'changed';
     if (!isImpossible && !breaksSavedPlan) return;
 
     if (!this.#keepsGoing)

@@ -17,9 +17,9 @@ import {
   createOutcomeForNewZnode,
   type JobWriteOutcome,
 } from './perform-write.ts';
-import { DENIED_ACTIONS } from './hooks.ts';
 import type { WritePipelineHooks } from './pipeline.ts';
 import type { WritePlanStep, WriteStep } from './plan.ts';
+import { DENIED_ACTIONS } from './report-result.ts';
 
 const MAX_ATTEMPTS = 4;
 const CONFLICT_CODES = ['BadVersion', 'NoNode', 'NodeExists', 'NotEmpty'];
@@ -37,6 +37,8 @@ export interface AtomicWriteDeps {
   readonly hooks: WritePipelineHooks;
   /** The absolute path of the target. */
   readonly root: string;
+  /** See `ReviewSelection.isStrict`. */
+  readonly isStrict: boolean;
 }
 
 export const createChangedError = (path: string): UsageError =>

@@ -1,14 +1,17 @@
-/** Follows the plan of an import or a copy, and decides whether the job can be one transaction. */
+/** Reads the steps of an import or a copy, and decides whether the job can be one transaction. */
 
 import { toServerPathWithChroot } from '../../client/chroot.ts';
-import { findMultiObstacle, getMaxMultiBytes, type Atomicity } from '../../model/atomicity.ts';
+import { findMultiObstacle, getMaxMultiBytes, type Atomicity, type MeasuredWrite } from '../../model/atomicity.ts';
 import { isKeeperError } from '../../model/errors.ts';
 import { getQuotaLimitsPath, parseQuota, QUOTA_ROOT } from '../../model/quota-nodes.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import { joinPath, listPathsFromRoot } from '../../model/znode-path.ts';
-import type { JobNodeResult, LiveSubtreeRef } from '../api.ts';
+import type { LiveSubtreeRef } from '../api.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { TransferJobRun } from '../run.ts';
+import { estimateMultiBytes } from './review.ts';
+import type { StepReader } from './show-steps.ts';
+import { isWrite } from './step.ts';
 
 const HARD_LIMITS = ['countHardLimit', 'byteHardLimit'];
 /** Quotas are stored by their paths on the server, and also bind a session with a chroot. */
@@ -17,16 +20,18 @@ const ON_SERVER = { ignoresChroot: true } as const;
 export class AtomicityCheck {
   readonly #run: TransferJobRun;
   readonly #to: LiveSubtreeRef;
+  readonly #serverRoot: string;
   readonly #keepCounters: boolean | undefined;
   /** The planned writes, until it is certain that they do not fit. */
-  readonly #writes: JobNodeResult[] = [];
+  readonly #writes: (MeasuredWrite & { readonly path: string })[] = [];
   #room: number;
   /** It is read during the plan, so that it costs no round trip. */
   readonly #hasQuotas: Promise<boolean>;
 
-  constructor(run: TransferJobRun, to: LiveSubtreeRef, keepCounters: boolean | undefined) {
+  constructor(run: TransferJobRun, to: LiveSubtreeRef, chroot: string, keepCounters: boolean | undefined) {
     this.#run = run;
     this.#to = to;
+    this.#serverRoot = toServerPathWithChroot(chroot, to.path);
     this.#keepCounters = keepCounters;
     this.#room = getMaxMultiBytes(run.endpoint(to).juteMaxBuffer);
     this.#hasQuotas = hasAnyQuota(run.endpoint(to)).catch(assumeHardQuota);
@@ -34,15 +39,14 @@ export class AtomicityCheck {
     this.#hasQuotas.catch(() => undefined);
   }
 
-  addResults(items: readonly JobNodeResult[]): void {
-    for (const item of items) {
-      if (this.#room < 0) return;
-      if (item.action !== 'create' && item.action !== 'change' && item.action !== 'remove') continue;
+  readonly read: StepReader = (step) => {
+    if (this.#room < 0 || !isWrite(step)) return;
 
-      this.#writes.push(item);
-      this.#room -= item.review?.multiBytes ?? Infinity;
-    }
-  }
+    const { path, action, want } = step;
+    const multiBytes = estimateMultiBytes(this.#serverRoot, step);
+    this.#writes.push({ path, action, kind: want?.kind ?? 'persistent', review: { multiBytes } });
+    this.#room -= multiBytes ?? Infinity;
+  };
 
   /** @param hasUnwritable Whether the plan has a write that the job will not make. */
   async finish(hasUnwritable: boolean): Promise<Atomicity> {
@@ -64,8 +68,7 @@ export class AtomicityCheck {
     if (this.#writes.length < 2 || !(await this.#hasQuotas)) return 'atomic';
 
     const grown = this.#writes.filter(({ action }) => action !== 'remove');
-    const root = toServerPathWithChroot((await endpoint.client()).chroot, this.#to.path);
-    const paths = new Set(grown.flatMap(({ path }) => listPathsFromRoot(toAbsolutePath(root, path))));
+    const paths = new Set(grown.flatMap(({ path }) => listPathsFromRoot(toAbsolutePath(this.#serverRoot, path))));
     return (await hasHardQuota(endpoint, paths, '/').catch(assumeHardQuota)) ? 'quota' : 'atomic';
   }
 }

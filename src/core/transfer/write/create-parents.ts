@@ -37,7 +37,7 @@ export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeR
 
   const nearest = getParentPath(topmost);
   if (nearest === null) throw new UsageError('NoNode', 'the root znode does not exist (NoNode)');
-  if (run.options.savedPlan === 'saving') return void run.createdParents.push(...missing);
+  if (run.options.plannedLogin === 'other') return void run.createdParents.push(...missing);
 
   const [head, session] = await Promise.all([
     new NodeReader(endpoint, true).readMetadata(nearest),

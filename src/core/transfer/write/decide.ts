@@ -7,7 +7,7 @@ import { maskDigestHashes } from '../../model/acl-comparison.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { HazardKind } from '../../model/hazards.ts';
 import type { SkipReason } from '../../model/skip-reasons.ts';
-import type { TransferZnodeAction, TransferZnodeActionReason, PreviewedWrite } from '../api.ts';
+import type { TransferZnodeAction, TransferZnodeActionReason } from '../api.ts';
 import type { WriteOptions } from '../options.ts';
 import type { NodeComparison, NodeDifference, NodeRecord } from '../record.ts';
 import { compareNodeRecords, isEphemeralKind } from '../record.ts';
@@ -16,7 +16,6 @@ import { aclExposesData, DATA_EXPOSURE_REFUSAL } from './acl-rules.ts';
 
 export interface NodeWriteDecision {
   readonly action: TransferZnodeAction;
-  readonly plannedAction?: TransferZnodeAction;
   readonly differences: readonly NodeDifference[];
   readonly reason: TransferZnodeActionReason | null;
   readonly message: string | null;
@@ -25,7 +24,6 @@ export interface NodeWriteDecision {
   /** Whether the whole job ends at this znode. */
   readonly stops: boolean;
   readonly warnings?: HazardKind[] | undefined;
-  readonly review?: PreviewedWrite;
 }
 
 export interface WriteDecisionOptions extends WriteOptions {

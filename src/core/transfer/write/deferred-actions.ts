@@ -10,9 +10,19 @@ import { getRelativeParent, isInRelativeSubtree, splitRelativePath } from '../..
 import type { NodeRecord } from '../record.ts';
 import { REMAINING_CHILDREN_MESSAGE } from './perform-write.ts';
 import type { NodeWriteReport } from './plan.ts';
+import type { ZnodeStep } from './step.ts';
 
-export interface DeferredWrite {
+export interface DeferredEntry {
   readonly relative: string;
+  /** Whether a descendant of this znode was skipped. If so, this znode cannot be deleted. */
+  blocked: boolean;
+  /** Like `blocked`, but the descendant was excluded, so keeping this znode is the intended result. */
+  hasExcluded?: true | undefined;
+  /** In a dry run of an archive or a selection, the number of the znode's children that were not visited. */
+  unvisitedChildren?: number | undefined;
+}
+
+export interface DeferredWrite extends DeferredEntry {
   readonly act: 'remove' | 'setAcl';
   /** The version that the write requires: the data version for a removal, and the ACL version otherwise. */
   readonly version: number;
@@ -25,108 +35,105 @@ export interface DeferredWrite {
    * again.
    */
   readonly second: boolean;
-  /** Whether a descendant of this znode was skipped. If so, this znode cannot be deleted. */
-  blocked: boolean;
-  /** Like `blocked`, but the descendant was excluded, so keeping this znode is the intended result. */
-  hasExcluded?: true | undefined;
-  /** In a dry run of an archive or a selection, the number of the znode's children that were not visited. */
-  unvisitedChildren?: number | undefined;
   /** The sequence counter that the znode must reach before it gets the ACL. */
   readonly counter?: number | undefined;
 }
 
-export const toBlockedRemovalReport = ({ note, unvisitedChildren }: DeferredWrite): NodeWriteReport => ({
-  ...note,
-  action: 'leave',
-  reason: 'hasChildren',
-  message: unvisitedChildren ? REMAINING_CHILDREN_MESSAGE : 'some descendants were not deleted',
-});
+/** Returns why a znode stays for its descendants, or null if it can be deleted. */
+export function explainKeptParent({ blocked, hasExcluded, unvisitedChildren }: DeferredEntry) {
+  if (!blocked && !hasExcluded) return null;
 
-export class DeferredWriteStack {
-  #entries: DeferredWrite[] = [];
+  const message = unvisitedChildren ? REMAINING_CHILDREN_MESSAGE : 'some descendants were not deleted';
+  return { reason: 'hasChildren', message };
+}
 
-  /**
-   * Rebuilds the stack from a checkpoint.
-   *
-   * @param at The relative path of the checkpoint.
-   */
-  static restore(postponed: readonly DeferredNodeAction[], at: string | null): DeferredWriteStack {
-    const stack = new DeferredWriteStack();
-    const names = at === null ? [] : splitRelativePath(at);
-    for (const { depth, act, version, czxid, aversion, acl, blocked, hasExcluded, second, counter } of postponed) {
-      const relative = names.slice(0, depth).join('/');
-      const note: NodeWriteReport = {
-        action: act === 'remove' ? 'remove' : 'change',
-        differences: act === 'remove' ? [] : ['acl'],
-        reason: null,
-        message: null,
-        kind: 'persistent',
-        dataLength: 0,
-      };
-      const id = parseHexId(czxid);
-      const before =
-        id === null ? null : createPlaceholderRecord(relative, id, act === 'remove' ? version : 0, aversion);
-      stack.push({ relative, act, version, acl, before, note, second, blocked, hasExcluded, counter });
-    }
-    return stack;
+export class DeferredStack<Entry extends DeferredEntry> {
+  readonly #entries: Entry[] = [];
+
+  get entries(): readonly Entry[] {
+    return this.#entries;
   }
 
   get isEmpty(): boolean {
     return this.#entries.length === 0;
   }
 
-  push(deferred: DeferredWrite): void {
-    this.#entries.push(deferred);
+  push(entry: Entry): void {
+    this.#entries.push(entry);
   }
 
-  /**
-   * Marks all ancestors of the current znode as not deletable. Call this when the current znode will not be deleted.
-   */
-  blockAll(reason: string | null = null): void {
+  /** Moves the traversal to a step. Returns the entries whose subtrees it has finished, deepest first. */
+  advanceTo({ path, action, reason, target }: ZnodeStep): Entry[] {
+    const completed = this.#popCompleted(path);
+
+    const parent = this.#entries.at(-1);
+    if (parent?.unvisitedChildren && target !== null && parent.relative === getRelativeParent(path))
+      parent.unvisitedChildren--;
+
+    if (action === 'leave' || action === 'fail') this.#blockAll(reason);
+    return completed;
+  }
+
+  takeAll(): Entry[] {
+    return this.#popCompleted(null);
+  }
+
+  /** Marks all ancestors of the current znode as not deletable, because that znode stays. */
+  #blockAll(reason: string | null = null): void {
     for (const entry of this.#entries) entry[reason === 'excluded' ? 'hasExcluded' : 'blocked'] = true;
   }
 
-  /** Records that the traversal has reached this existing znode. */
-  visit(path: string): void {
-    const parent = this.#entries.at(-1);
-    if (parent?.unvisitedChildren && parent.relative === getRelativeParent(path)) parent.unvisitedChildren--;
-  }
-
-  /**
-   * Pops the deferred writes of all znodes whose subtrees the traversal has finished, deepest first. `path` is the
-   * current position of the traversal. If it is null, all writes are popped.
-   */
-  popCompleted(path: string | null): DeferredWrite[] {
-    const out: DeferredWrite[] = [];
+  #popCompleted(path: string | null): Entry[] {
+    const out: Entry[] = [];
     for (;;) {
-      const top = this.#entries[this.#entries.length - 1];
+      const top = this.#entries.at(-1);
       if (top === undefined || (path !== null && isInRelativeSubtree(path, top.relative))) return out;
       this.#entries.pop();
       if (top.unvisitedChildren && !top.hasExcluded) top.blocked = true;
       // A znode that cannot be removed also prevents the removal of its ancestors.
-      if (top.blocked) this.blockAll();
+      if (top.blocked) this.#blockAll();
       out.push(top);
     }
   }
+}
 
-  takeAll(): DeferredWrite[] {
-    return this.popCompleted(null);
+/** @param at The relative path of the checkpoint. */
+export function restoreDeferredWrites(
+  postponed: readonly DeferredNodeAction[],
+  at: string | null,
+): DeferredStack<DeferredWrite> {
+  const stack = new DeferredStack<DeferredWrite>();
+  const names = at === null ? [] : splitRelativePath(at);
+  for (const { depth, act, version, czxid, aversion, acl, blocked, hasExcluded, second, counter } of postponed) {
+    const relative = names.slice(0, depth).join('/');
+    const note: NodeWriteReport = {
+      action: act === 'remove' ? 'remove' : 'change',
+      differences: act === 'remove' ? [] : ['acl'],
+      reason: null,
+      message: null,
+      kind: 'persistent',
+      dataLength: 0,
+    };
+    const id = parseHexId(czxid);
+    const before = id === null ? null : createPlaceholderRecord(relative, id, act === 'remove' ? version : 0, aversion);
+    stack.push({ relative, act, version, acl, before, note, second, blocked, hasExcluded, counter });
   }
+  return stack;
+}
 
-  toCheckpointState(): DeferredNodeAction[] {
-    return this.#entries.map(({ relative, act, version, acl, before, second, blocked, hasExcluded, counter }) => ({
-      depth: splitRelativePath(relative).length,
-      act,
-      version,
-      aversion: before?.stat?.aversion ?? 0,
-      czxid: before?.stat == null ? '' : formatHexId(before.stat.czxid),
-      acl,
-      second,
-      blocked,
-      hasExcluded,
-      counter,
-    }));
-  }
+export function toCheckpointState({ entries }: DeferredStack<DeferredWrite>): DeferredNodeAction[] {
+  return entries.map(({ relative, act, version, acl, before, second, blocked, hasExcluded, counter }) => ({
+    depth: splitRelativePath(relative).length,
+    act,
+    version,
+    aversion: before?.stat?.aversion ?? 0,
+    czxid: before?.stat == null ? '' : formatHexId(before.stat.czxid),
+    acl,
+    second,
+    blocked,
+    hasExcluded,
+    counter,
+  }));
 }
 
 function createPlaceholderRecord(path: string, czxid: bigint, version: number, aversion: number): NodeRecord {

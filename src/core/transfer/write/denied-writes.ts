@@ -3,13 +3,20 @@
 import { listAuthenticatedIdentities, type SessionIdentities } from '../../model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { getRelativeParent, isInRelativeSubtree } from '../../model/relative-path.ts';
-import type { TransferZnodeAction } from '../api.ts';
 import { compareNodeRecords } from '../record.ts';
 import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
 import { aclExposesData, getSessionPermissions, getStatedAcl } from './acl-rules.ts';
 import { blocksWritesToChildren } from './plan-change.ts';
-import { addWarnings, isCreate, isReported, type CreateStep, type WriteRule, type ZnodeStep } from './step.ts';
+import {
+  addWarnings,
+  isCreate,
+  isReported,
+  refuseWrite,
+  type CreateStep,
+  type WriteRule,
+  type ZnodeStep,
+} from './step.ts';
 
 export type WritePermission = 'create' | 'delete' | 'write' | 'admin';
 /** Null if it is unknown. */
@@ -105,25 +112,25 @@ export class DeniedWritePredictor {
     if (!isReported(step) || step.target === null) return step;
 
     const missing = this.#findMissingPermission(step, step.target);
-    return missing === null ? step : this.#deny(step, step.action, missing);
+    return missing === null ? step : this.#deny(step, missing);
   };
 
   #checkCreate(step: CreateStep): ZnodeStep {
     const { path, want, newAcl } = step;
     if (this.#closedParents.has(getRelativeParent(path)) || this.#isDeniedByParent(want, 'create'))
-      return this.#deny(step, 'create', 'create');
+      return this.#deny(step, 'create');
 
     if (step.reason === 'aclMasked' && this.#denies(newAcl.acl, 'create')) this.#closedParents.add(path);
     const isUnknown = this.#options.isPreview && this.#parentAcls.get(want)?.[0] === null;
     return isUnknown ? addWarnings(step, 'permissionUnknown') : step;
   }
 
-  #deny(step: ZnodeStep, plannedAction: TransferZnodeAction, missing: WritePermission): ZnodeStep {
+  #deny(step: ZnodeStep, missing: WritePermission): ZnodeStep {
     if (this.#onlyWarns) return addWarnings(step, 'needsAuth');
 
     const object = missing === 'create' || missing === 'delete' ? 'its parent' : 'the znode';
     const message = `this session has no ${missing.toUpperCase()} permission on ${object}`;
-    return { ...step, action: 'fail', plannedAction, reason: 'NoAuth', message, blocks: plannedAction === 'create' };
+    return refuseWrite(step, 'fail', { reason: 'NoAuth', message });
   }
 
   /**

@@ -1,17 +1,16 @@
-/** Executes the write plan of a job and reports the results. */
+/** Plans the steps for a stream of pairs. A dry run shows them, and any other job applies them. */
 
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import { getKindFromStat } from '../../model/stat.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
-import type { JobNodeResult, LiveSubtreeRef, ReviewSelection } from '../api.ts';
-import type { UndoBeforeImageStore } from '../before-image-store.ts';
+import type { LiveSubtreeRef, ReviewSelection } from '../api.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { JobResultCollector } from '../job-report.ts';
 import { prefetchBatches, isJobCancellation, type TransferJobRun } from '../run.ts';
 import type { ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { toSkippedNodeMetadata, NodeReader, type NodeMetadataResult } from '../walk/node-reader.ts';
-import type { ZnodeEntryPair } from '../walk/pairs.ts';
+import type { ZnodePairStream } from '../walk/pairs.ts';
 import { AncestorAclTracker } from './ancestor-acls.ts';
 import { writeAtomically } from './atomic-write.ts';
 import { writePlanAtomically } from './atomic-plan.ts';
@@ -20,10 +19,12 @@ import { CreatedZnodeJournalWriter } from './created-journal.ts';
 import { DeleteBatcher } from './delete-batcher.ts';
 import { createWritePipelineHooks } from './hooks.ts';
 import { WritePipeline } from './pipeline.ts';
+import { planSteps, type StepBatch } from './plan-steps.ts';
 import type { WritePlanStep } from './plan.ts';
 import type { PlannedDifferences } from './planned-differences.ts';
-import type { ReadTargetZnodeFn } from './planner-options.ts';
-import { TransferWritePlanner, type UncopiedNodeSummary } from './planner.ts';
+import type { ReadTargetZnodeFn, StepPlannerOptions } from './planner-options.ts';
+import { TransferWritePlanner } from './planner.ts';
+import { showSteps, type ShowOptions } from './show-steps.ts';
 import type { WriteRule } from './step.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 import { TemporaryAclTracker } from './temporary-acls.ts';
@@ -31,7 +32,7 @@ import { keepUnsavableZnodes } from './unsavable-znodes.ts';
 import { UnmadeWriteTracker } from './unmade-writes.ts';
 import type { WideningGuard } from './widening-guard.ts';
 
-export interface ExecuteWritePlanOptions {
+export interface ExecuteWritePlanOptions extends ShowOptions {
   readonly target: LiveSubtreeRef;
   readonly strategy: NodeWriteStrategy;
   /** The rules that judge each step of the strategy, in this order. */
@@ -46,64 +47,92 @@ export interface ExecuteWritePlanOptions {
   readonly widening?: WideningGuard | undefined;
   readonly selection?: ReviewSelection | undefined;
   /** Whether the job's plan fits in one transaction. */
-  readonly isAtomic?: boolean;
-  /** See `WritePlannerOptions.isSelection`. */
-  readonly isSelection?: boolean;
+  readonly isTransaction?: boolean | undefined;
+  /** Whether each batch names its warnings before it is written, because the job may have had no plan. */
+  readonly announcesWarnings?: boolean;
   /** Set if the pairs lack the znodes that the job's plan has found identical. */
   readonly differences?: PlannedDifferences | undefined;
   /** Set if the writes delete the source of a move. */
   readonly isMoveSource?: boolean;
-  readonly inspectResult?: (item: JobNodeResult) => JobNodeResult;
 }
 
 /**
- * Plans and executes the writes for a stream of source and target znode pairs. If the real job would stop with an
- * error, a dry run stops at the same znode with the same error.
+ * If the real job would stop with an error, a dry run stops at the same znode with the same error.
  *
- * @returns For a dry run, a summary of the znodes that would not be copied to the target.
  * @throws UsageError Exists (for the policy `stop`), Unreachable or FileFailed; AuthFailedError; or CancelledError.
  */
 export async function executeWritePlan(
   run: TransferJobRun,
-  pairs: AsyncIterable<readonly ZnodeEntryPair[]>,
+  pairs: ZnodePairStream,
   options: ExecuteWritePlanOptions,
-): Promise<UncopiedNodeSummary> {
-  const { target, strategy, from, counters, selection } = options;
-  const isArchived = run.deps.before?.isArchive === true;
+): Promise<void> {
+  const { target } = options;
+  const planning = await createStepOptions(run, options);
+  const steps = planSteps(run.deps.before?.isArchive === true ? limitLookahead(run, pairs) : pairs, planning);
+
+  if (run.options.dryRun)
+    await showSteps(steps, { ...options, run, endpoint: run.endpoint(target), root: target.path });
+  else await applySteps(run, steps, planning, options);
+}
+
+async function createStepOptions(run: TransferJobRun, options: ExecuteWritePlanOptions): Promise<StepPlannerOptions> {
+  const { target, strategy, acls, counters, widening } = options;
+  const rules = run.options.isUndoable
+    ? [...options.rules, keepUnsavableZnodes(run.hazards.below(target.path))]
+    : options.rules;
+
   const endpoint = run.endpoint(target);
-  const unmade = run.deps.before && new UnmadeWriteTracker(run.deps.before, target.path, from);
-  const planner = await createPlanner(run, options, unmade?.store ?? null);
-  const created = run.deps.before === null || isArchived ? null : new CreatedZnodeJournalWriter(run.deps.before);
-  const temporary = new TemporaryAclTracker();
-  if (from !== null) temporary.restore(target.path, from.at, from.postponed);
-  const reports = createWritePipelineHooks({
-    ...options,
-    run,
-    endpoint,
+  // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that
+  // process children first.
+  const session = strategy.childrenFirst ? { own: [], reported: null } : await endpoint.readIdentities();
+  return {
     root: target.path,
-    planner,
-    created,
-    temporary,
-  });
+    client: await endpoint.client(),
+    strategy,
+    rules,
+    acls,
+    session,
+    ...(counters?.aclOptions ?? { keepsCounters: false, keepsCreatedCounters: false }),
+    ancestors: new AncestorAclTracker(new NodeReader(endpoint, true), target.path),
+    widening,
+    juteMaxBuffer: endpoint.juteMaxBuffer,
+    log: run.log,
+  };
+}
+
+async function applySteps(
+  run: TransferJobRun,
+  steps: AsyncIterable<StepBatch>,
+  planning: StepPlannerOptions,
+  options: ExecuteWritePlanOptions,
+): Promise<void> {
+  const { target, strategy, from, counters, selection, isMoveSource } = options;
+  const { before, tools } = run.deps;
+  const { path: root } = target;
+  const endpoint = run.endpoint(target);
+
+  const unmade = before && new UnmadeWriteTracker(before, root, from);
+  const created = before === null || before.isArchive === true ? null : new CreatedZnodeJournalWriter(before);
+  const temporary = new TemporaryAclTracker();
+  if (from !== null) temporary.restore(root, from.at, from.postponed);
+
+  const look = createNodeRereader(run, target, strategy);
+  const ordering = { ...planning, isMoveSource, before: unmade?.store ?? null, tools, look };
+  const planner = new TransferWritePlanner(ordering, from);
+  const reports = createWritePipelineHooks({ ...options, run, endpoint, root, planner, created, temporary });
   const hooks = unmade?.observe(reports) ?? reports;
   const batcher = strategy.childrenFirst ? new DeleteBatcher(endpoint, run.control) : new CreateBatcher(endpoint);
   const pipeline = new WritePipeline(endpoint, hooks, batcher);
 
   try {
-    const plan = planner.steps(isArchived ? limitLookahead(run, pairs) : pairs);
-    const atomicDeps = { run, endpoint, hooks, root: target.path };
+    const plan = planner.order(steps);
+    const atomicDeps = { run, endpoint, hooks, root, isStrict: selection?.isStrict === true };
     if (selection?.atomic === true) await writeAtomically(atomicDeps, plan, selection);
-    else if (options.isAtomic === true)
-      await writePlanAtomically(atomicDeps, plan, (steps) =>
-        pushAll(run, pipeline, steps, counters).then(() => pipeline.drain()),
+    else if (options.isTransaction === true)
+      await writePlanAtomically(atomicDeps, plan, (writes) =>
+        pushAll(run, pipeline, writes, counters).then(() => pipeline.drain()),
       );
-    else
-      for await (const steps of prefetchBatches(plan)) {
-        if (run.control.cancelled) await run.step();
-        if (run.options.planning !== undefined) announceWarnings(run, target.path, steps);
-        await pushAll(run, pipeline, steps, counters);
-        created?.throwFailure();
-      }
+    else await writeInBatches(run, pipeline, plan, options, created);
     await pipeline.drain();
     unmade?.discardUnmade(planner.stopped === null);
   } catch (error) {
@@ -122,62 +151,33 @@ export async function executeWritePlan(
 
   await run.log.flush();
   if (planner.stopped !== null) throw planner.stopped;
-  return planner.missing;
 }
 
-async function createPlanner(
+async function writeInBatches(
   run: TransferJobRun,
-  options: ExecuteWritePlanOptions,
-  before: UndoBeforeImageStore | null,
-): Promise<TransferWritePlanner> {
-  const { target, strategy, acls, from, counters } = options;
-  const rules = run.options.isUndoable
-    ? [...options.rules, keepUnsavableZnodes(run.hazards.below(target.path))]
-    : options.rules;
-
-  const endpoint = run.endpoint(target);
-  // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that
-  // process children first.
-  const session = strategy.childrenFirst ? { own: [], reported: null } : await endpoint.readIdentities();
-  return new TransferWritePlanner(
-    {
-      root: target.path,
-      client: await endpoint.client(),
-      strategy,
-      rules,
-      acls,
-      session,
-      ...(counters?.aclOptions ?? { keepsCounters: false, keepsCreatedCounters: false }),
-      ancestors: new AncestorAclTracker(new NodeReader(endpoint, true), target.path),
-      widening: options.widening,
-      juteMaxBuffer: endpoint.juteMaxBuffer,
-      dryRun: run.options.dryRun,
-      isSelection: options.isSelection,
-      isMoveSource: options.isMoveSource,
-      before,
-      tools: run.deps.tools,
-      log: run.log,
-      look: createNodeRereader(run, target, strategy),
-    },
-    from?.postponed ?? [],
-    from?.at ?? null,
-  );
+  pipeline: WritePipeline,
+  plan: AsyncIterable<readonly WritePlanStep[]>,
+  { target, counters, announcesWarnings }: ExecuteWritePlanOptions,
+  created: CreatedZnodeJournalWriter | null,
+): Promise<void> {
+  for await (const steps of prefetchBatches(plan)) {
+    if (run.control.cancelled) await run.step();
+    if (announcesWarnings && run.deps.onWarnings) announceWarnings(run, target.path, steps);
+    await pushAll(run, pipeline, steps, counters);
+    created?.throwFailure();
+  }
 }
 
 /**
  * After a crash, every write in an archive counts as made. A job with a rate limit therefore plans only a tenth of a
  * second of writes at a time.
  */
-async function* limitLookahead(
-  { options }: TransferJobRun,
-  pairs: AsyncIterable<readonly ZnodeEntryPair[]>,
-): AsyncGenerator<readonly ZnodeEntryPair[]> {
+async function* limitLookahead({ options }: TransferJobRun, pairs: ZnodePairStream): ZnodePairStream {
   const rate = options.nodesPerSecondMax ?? 0;
   const size = rate > 0 ? Math.ceil(rate / 10) : Infinity;
   for await (const batch of pairs) for (let at = 0; at < batch.length; at += size) yield batch.slice(at, at + size);
 }
 
-/** A job into an empty target may have no plan, so each batch names its hazards before it is written. */
 function announceWarnings({ deps }: TransferJobRun, root: string, steps: readonly WritePlanStep[]): void {
   const found = new JobResultCollector(() => undefined);
   for (const step of steps)

@@ -18,7 +18,7 @@ import {
 import { findAclWarnings } from './acl-warnings.ts';
 import { getProtectedPerms, inheritParentAcl, isWiderThanParent, type ParentAcls } from './ancestor-acls.ts';
 import type { RuleContext } from './rule-context.ts';
-import { addWarnings, refuseCreate, type WriteRule, type ZnodeStep } from './step.ts';
+import { addWarnings, refuseWrite, type WriteRule, type ZnodeStep } from './step.ts';
 
 /** Its warning replaces those that the step already has. */
 const SUBSTITUTE_ACL: Pick<ZnodeStep, 'reason' | 'message' | 'warnings'> = {
@@ -29,7 +29,7 @@ const SUBSTITUTE_ACL: Pick<ZnodeStep, 'reason' | 'message' | 'warnings'> = {
 };
 
 /** A saved plan shows the ACL of a new znode as this login sees it, even if masked, because another one applies it. */
-const isForOtherLogin = ({ run }: RuleContext): boolean => run.options.savedPlan === 'saving';
+const isForOtherLogin = ({ run }: RuleContext): boolean => run.options.plannedLogin === 'other';
 
 const opensAcls = ({ run: { options } }: RuleContext): boolean => !options.acl && options.openAcl === true;
 
@@ -43,7 +43,7 @@ export function chooseNewAcl(context: RuleContext, counters: Omit<CounterOptions
     if (action !== 'create' || want === null || parentAcls === null) return step;
 
     const wanted = chooseFinalAcl(context, want, parentAcls);
-    if ('reason' in wanted) return refuseCreate(step, 'fail', wanted);
+    if ('reason' in wanted) return refuseWrite(step, 'fail', wanted);
 
     const counter =
       findCounterBlockedByAcl(counterOptions, want, wanted.acl, hasChildren) ??
@@ -52,7 +52,7 @@ export function chooseNewAcl(context: RuleContext, counters: Omit<CounterOptions
       isForOtherLogin(context) && wanted.acl !== null
         ? { acl: wanted.acl, final: null, masked: false }
         : chooseInitialAcl(wanted, hasChildren, session, counter !== undefined);
-    if ('reason' in grant) return refuseCreate(step, 'fail', grant);
+    if ('reason' in grant) return refuseWrite(step, 'fail', grant);
 
     const newAcl = {
       acl: grant.final ?? grant.acl,

@@ -1,34 +1,34 @@
 /** Builds the report that a job emits for each znode. */
 
-import type { HazardKind } from '../../model/hazards.ts';
-import type { NodeRecord } from '../record.ts';
+import { getSkipRule } from '../../model/skip-reasons.ts';
+import { asNodeRecord } from '../source.ts';
 import type { NodeWriteDecision } from './decide.ts';
 import type { NodeWriteReport, NoRequestPlanStep } from './plan.ts';
+import { getShownAction, type ReportedStep } from './step.ts';
 
-export const DEFAULT_SKIPPED_ZNODE_REPORT: NodeWriteReport = {
+/** A job does not look at the descendants of a skipped znode. */
+const BELOW_SKIPPED_ZNODE: NodeWriteReport = {
   action: 'leave',
   differences: [],
-  reason: null,
+  reason: 'below',
   message: null,
   kind: 'persistent',
   dataLength: 0,
 };
 
-export function toNodeWriteReport(
-  { action, plannedAction, differences, reason, message, warnings, review }: NodeWriteDecision,
-  record: NodeRecord | null,
-): NodeWriteReport {
-  const dataLength = record?.data?.length ?? record?.stat?.dataLength ?? 0;
+export function toNodeWriteReport(step: ReportedStep): NodeWriteReport {
+  const { action, differences, reason, message, warnings } = step;
+  const record = step.want ?? asNodeRecord(step.target);
+  const shown = getShownAction(step);
   return {
     action,
-    plannedAction,
+    plannedAction: shown === action ? undefined : step.refusedAction,
     differences,
     reason,
     message,
     kind: record?.kind ?? 'persistent',
-    dataLength,
+    dataLength: record?.data?.length ?? record?.stat?.dataLength ?? 0,
     warnings,
-    review,
   };
 }
 
@@ -41,6 +41,15 @@ export function createReportOnlyStep(
   return { kind: 'note', relative, note, leftOut, silent };
 }
 
+/** Returns the result of a step for which no request is sent. */
+export function toUnwrittenResult(step: ReportedStep): NoRequestPlanStep {
+  const { path, action, reason } = step;
+  if (reason === 'below') return createReportOnlyStep(path, BELOW_SKIPPED_ZNODE, true, true);
+
+  const isLeftOut = action === 'leave' && getSkipRule(reason).isByRule === true;
+  return createReportOnlyStep(path, toNodeWriteReport(step), isLeftOut, false);
+}
+
 export const ACL_REPAIR_DECISION: NodeWriteDecision = {
   action: 'change',
   differences: ['acl'],
@@ -51,13 +60,5 @@ export const ACL_REPAIR_DECISION: NodeWriteDecision = {
 };
 
 /** Says why a znode cannot be written. */
-export const describeUnwritable = ({ reason, message }: NodeWriteReport): string =>
+export const describeUnwritable = ({ reason, message }: Pick<NodeWriteReport, 'reason' | 'message'>): string =>
   [reason, message].filter((part) => part !== null).join(': ');
-
-export function addReportWarnings(note: NodeWriteReport, warnings: HazardKind[]): NodeWriteReport {
-  return warnings.length === 0 ? note : { ...note, warnings: [...(note.warnings ?? []), ...warnings] };
-}
-
-/** Marks a previewed create that needs a temporary ACL, which a multi cannot replace. */
-export const excludeFromMulti = (report: NodeWriteReport): NodeWriteReport =>
-  report.review === undefined ? report : { ...report, review: { ...report.review, multiBytes: null } };

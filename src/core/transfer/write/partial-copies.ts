@@ -1,20 +1,20 @@
 /**
- * Copies only a part of some znodes: selected settings, or the data without the ACL. The source's record is replaced by
- * the state that the target should have, so the review, the version checks and the undo are those of any other copy.
+ * Copies only a part of some znodes: selected settings, all but the ignored ones, or the data without the ACL. A stage
+ * replaces the source's record by the state that the target should have, so the review, the version checks and the undo
+ * are those of any other copy.
  */
 
 import { UsageError } from '../../model/errors.ts';
-import { toAbsolutePath } from '../../model/relative-path.ts';
-import type { TimeSlicer } from '../../tasks/time-slicer.ts';
 import type { JobSpec, SelectedTransferZnode } from '../api.ts';
-import { getSubtreeRoot, type OpenedSubtree } from '../read-subtree.ts';
+import type { SettingsRefusal } from '../findings.ts';
 import type { NodeRecord } from '../record.ts';
-import type { TransferJobRun } from '../run.ts';
-import { asNodeRecord, isSkippedEntry } from '../source.ts';
-import type { SettingsCopier, SettingsRefusal } from '../values/ports.ts';
-import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
+import { asNodeRecord, isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import type { ValueStage } from '../values/map-pairs.ts';
+import type { InspectedValue } from '../values/ports.ts';
 import { wouldExposeValue } from './acl-rules.ts';
-import { addWarnings, skipZnode, type WriteRule } from './step.ts';
+import { getZnodeVersionKey } from './before-images.ts';
+import type { RuleContext } from './rule-context.ts';
+import { addWarnings, failAsChanged, isCreate, overwritesData, skipZnode, type WriteRule } from './step.ts';
 
 const REFUSALS: Readonly<Record<SettingsRefusal | 'changed', string>> = {
   changed: 'the znode was deleted after the comparison',
@@ -25,94 +25,80 @@ const REFUSALS: Readonly<Record<SettingsRefusal | 'changed', string>> = {
 const isPartialSelection = ({ settings, keepsAcl }: SelectedTransferZnode): boolean =>
   settings !== undefined || keepsAcl === true;
 
-interface PartialCopyDeps {
-  readonly copySettings: SettingsCopier;
-  /** The absolute paths of the source and the target. */
-  readonly roots: readonly string[];
-  readonly slicer: TimeSlicer;
-  /** Whether the job copies ACLs. Otherwise `guardInheritedAcls` protects private values. */
-  readonly copiesAcls: boolean;
-}
+const isMissing = (side: ZnodeRecordOrSkippedEntry | null): boolean =>
+  side === null || (isSkippedEntry(side) && side.left === 'vanished');
 
-/** Returns undefined if the job copies only whole znodes. @throws UsageError InvalidParams if it has no review. */
-export function createPartialCopies(
-  run: TransferJobRun,
-  spec: Pick<Extract<JobSpec, { kind: 'write' }>, 'from' | 'to' | 'only' | 'parts' | 'review' | 'copySettings'>,
-  { source }: OpenedSubtree,
-): PartialCopies | undefined {
+/**
+ * Returns undefined if the job copies only whole znodes.
+ *
+ * @param copiesAcls Whether the job copies ACLs. Otherwise `guardInheritedAcls` protects private values.
+ * @throws UsageError InvalidParams if the job has no review.
+ */
+export function createPartsStage(
+  spec: Pick<Extract<JobSpec, { kind: 'write' }>, 'only' | 'parts' | 'review' | 'copySettings'>,
+  copiesAcls: boolean,
+): ValueStage | undefined {
   const { review, copySettings } = spec;
-  const only = spec.parts ?? spec.only;
-  if (!only?.some(isPartialSelection)) return undefined;
+  const parts = (spec.parts ?? spec.only ?? []).filter(isPartialSelection);
+  if (parts.length === 0) return undefined;
   // Without a review, a conflicting write would be repeated with data that was derived from the older value.
   if (review === undefined || copySettings === undefined)
     throw new UsageError('InvalidParams', 'only: a job that copies parts of znodes must be reviewed');
 
-  const roots = [spec.from, spec.to].map(getSubtreeRoot);
-  const copiesAcls = run.options.acl && source.acls;
-  return new PartialCopies(only, { copySettings, roots, slicer: run.control.slicer, copiesAcls });
-}
-
-export class PartialCopies {
-  readonly #deps: PartialCopyDeps;
-  readonly #selections: ReadonlyMap<string, SelectedTransferZnode>;
-  readonly #refusals = new Map<string, keyof typeof REFUSALS>();
-  /** The znodes that keep an ACL with more readers than their source has. */
-  readonly #exposed = new Set<string>();
-
-  constructor(only: readonly SelectedTransferZnode[], deps: PartialCopyDeps) {
-    this.#deps = deps;
-    this.#selections = new Map(only.filter(isPartialSelection).map((selection) => [selection.path, selection]));
-  }
-
-  async *replaceSources(pairs: ZnodePairStream): ZnodePairStream {
-    for await (const batch of pairs) {
-      const replaced: ZnodeEntryPair[] = [];
-      for (const pair of batch) replaced.push(await this.#replaceSource(pair));
-      yield replaced;
-    }
-  }
-
-  /** Skips a znode whose selected part cannot be copied, and warns if its data gets more readers. */
-  readonly rule: WriteRule = (step) => {
-    const refusal = this.#refusals.get(step.path);
-    if (refusal !== undefined) return skipZnode(step, refusal, REFUSALS[refusal], step.target === null);
-
-    const isExposed = this.#exposed.has(step.path) && step.differences.includes('data');
-    return isExposed ? addWarnings(step, 'exposesValue') : step;
-  };
-
-  async #replaceSource(pair: ZnodeEntryPair): Promise<ZnodeEntryPair> {
-    const { path } = pair;
-    const selection = this.#selections.get(path);
-    if (selection === undefined) return pair;
+  const partsByPath = new Map(parts.map((part) => [part.path, part]));
+  return function* ({ path, absolutePaths }, pair) {
+    const part = partsByPath.get(path);
+    if (part === undefined) return;
 
     const source = asNodeRecord(pair.a);
     const target = asNodeRecord(pair.b);
-    if (source === null || target === null) {
-      // A selected setting never creates or deletes its znode.
-      const isMissing = [pair.a, pair.b].some((side) => !side || (isSkippedEntry(side) && side.left === 'vanished'));
-      if (isMissing) this.#refusals.set(path, 'changed');
-      return pair;
-    }
+    // A selected setting never creates or deletes its znode.
+    if (source === null || target === null) return [pair.a, pair.b].some(isMissing) ? { refusal: 'changed' } : {};
 
-    const copied = await this.#copyData(selection, source, target);
-    if ('reason' in copied) {
-      this.#refusals.set(path, copied.reason);
-      return pair;
-    }
+    const { settings: ids, keepsAcl } = part;
+    const copied = ids ? yield* copySettings({ source: source.data, target: target.data, ids, absolutePaths }) : source;
+    if ('reason' in copied) return { refusal: copied.reason };
 
     const wanted = { ...source, data: copied.data };
-    if (selection.keepsAcl !== true || !this.#deps.copiesAcls) return { ...pair, a: wanted };
+    return keepsAcl === true && copiesAcls ? keepTargetAcl(wanted, target) : { source: wanted };
+  };
+}
 
-    if (source.defaultAcl !== true && wouldExposeValue(source, target.acl)) this.#exposed.add(path);
-    return { ...pair, a: { ...wanted, acl: target.acl, aclMasked: target.aclMasked, defaultAcl: true } };
-  }
+export function keepTargetAcl(wanted: NodeRecord, { acl, aclMasked }: NodeRecord): InspectedValue {
+  const isExposed = wanted.defaultAcl !== true && wouldExposeValue(wanted, acl);
+  return { source: { ...wanted, acl, aclMasked, defaultAcl: true }, ...(isExposed && { isExposed }) };
+}
 
-  #copyData({ path, settings: ids }: SelectedTransferZnode, source: NodeRecord, target: NodeRecord) {
-    if (ids === undefined) return { data: source.data };
+export const skipUncopiableParts: WriteRule = (step) => {
+  const { refusal } = step.findings;
+  return refusal === undefined ? step : skipZnode(step, refusal, REFUSALS[refusal], step.target === null);
+};
 
-    const { copySettings, roots, slicer } = this.#deps;
-    const absolutePaths = roots.map((root) => toAbsolutePath(root, path));
-    return slicer.run(copySettings({ source: source.data, target: target.data, ids, absolutePaths }));
-  }
+/** Guards the data of a znode that keeps an ACL with more readers than its source has. */
+export function guardKeptAcls({ raise }: RuleContext): WriteRule {
+  return (step) => {
+    if (step.findings.isExposed !== true || !overwritesData(step)) return step;
+
+    return raise('exposesValue', step.path)
+      ? addWarnings(step, 'exposesValue')
+      : skipZnode(step, 'exposesValue', null, false);
+  };
+}
+
+/** Guards the settings of `--ignore-field`. A value that has the target's settings fits only that state of the target. */
+export function guardIgnoredFields({ raise }: RuleContext): WriteRule {
+  return (step) => {
+    const { ignored } = step.findings;
+    if (ignored === undefined) return step;
+
+    const current = asNodeRecord(step.target);
+    if (overwritesData(step) && !step.isOwnChange && current && getZnodeVersionKey(current) !== ignored.version)
+      return failAsChanged(step, 'another client changed the znode, and perhaps an ignored setting', false);
+
+    const writesValue = isCreate(step) || overwritesData(step) || step.action === 'remove';
+    if (!writesValue || ignored.keys === '') return step;
+
+    raise('writesIgnoredField', step.path, ignored.keys);
+    return addWarnings(step, 'writesIgnoredField');
+  };
 }

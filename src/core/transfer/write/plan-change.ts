@@ -1,11 +1,13 @@
-/** Orders the requests that overwrite an existing znode, so that its new data is never readable under its old ACL. */
+/** Turns a step into requests. Those of an overwrite are ordered so that new data is never readable under the old ACL. */
 
 import type { SessionIdentities } from '../../model/acl-rights.ts';
 import type { Acl } from '../../model/acl.ts';
 import type { NodeRecord } from '../record.ts';
 import { buildTemporaryAclForOverwrite, aclExposesData, getSessionPermissions } from './acl-rules.ts';
 import type { VersionedAclWrite, NodeWriteOperation } from './perform-write.ts';
+import type { CreateStep, UpdateStep } from './step.ts';
 
+type NodeCreateOperation = Extract<NodeWriteOperation, { kind: 'create' }>;
 export type NodeUpdateOperation = Extract<NodeWriteOperation, { kind: 'change' }>;
 
 export interface NodeUpdatePlan {
@@ -13,6 +15,20 @@ export interface NodeUpdatePlan {
   readonly first: NodeUpdateOperation | null;
   /** The ACL to set later, after all descendants of the znode have been written. */
   readonly postponed: VersionedAclWrite | null;
+}
+
+export function toCreateOperation({ want, newAcl: { acl, temporary, isDefault } }: CreateStep): NodeCreateOperation {
+  return { kind: 'create', want: isDefault ? { ...want, acl, defaultAcl: true } : want, acl: temporary ?? acl };
+}
+
+export function toUpdateOperation({ differences, want, target }: UpdateStep): NodeUpdateOperation {
+  const acl = differences.includes('acl') ? want.acl : null;
+  return {
+    kind: 'change',
+    data: differences.includes('data') ? { value: want.data, version: target.stat?.version ?? 0 } : null,
+    acl: acl === null ? null : { value: acl, aversion: target.stat?.aversion ?? 0 },
+    previousAcl: target.acl,
+  };
 }
 
 /** Whether the wanted ACL must wait until the job has created and deleted the znode's children. */

@@ -4,16 +4,14 @@
  */
 
 import type { JobNodeResult } from '../api.ts';
+import type { ZnodeFindings } from '../findings.ts';
 import type { DeferredNodeAction } from '../job-log.ts';
 import type { NodeDifference, NodeRecord } from '../record.ts';
 import type { AclRollback } from './acl-rollback.ts';
 import type { VersionedAclWrite, NodeWriteOperation, JobWriteOutcome } from './perform-write.ts';
 
 /** What a job reports about one znode. */
-export interface NodeWriteReport extends Omit<JobNodeResult, 'path'> {
-  /** In a dry run, the size of the data that the znode has before it is changed. */
-  readonly previousDataLength?: number;
-}
+export type NodeWriteReport = Omit<JobNodeResult, 'path'>;
 
 /** A step for a znode that needs no request. */
 export interface NoRequestPlanStep {
@@ -57,6 +55,8 @@ export interface WriteStep {
   readonly path: string;
   act: NodeWriteOperation;
   note: NodeWriteReport;
+  /** The rules need them again for a retry. */
+  readonly findings: ZnodeFindings;
   /**
    * The expected czxid, which proves that the znode has not been deleted and recreated. Null if the job created the
    * znode or cannot read its stat.

@@ -7,12 +7,15 @@
 import { FifoQueue } from '../../client/fifo.ts';
 import type { JobWarning } from '../../model/job-warnings.ts';
 import { compareInTraversalOrder, isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
-import type { JobNodeResult } from '../api.ts';
 import { mergeJobWarnings } from '../job-report.ts';
 import { createSelectionWalkFilter } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord } from '../source.ts';
 import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
+import { toNodeWriteReport } from './node-reports.ts';
+import type { NodeWriteReport } from './plan.ts';
+import type { StepReader } from './show-steps.ts';
+import { isReported } from './step.ts';
 
 /** With more differences, including their ancestors, the job reads everything again. */
 export const MAX_PLANNED_DIFFERENCES = 10_000;
@@ -77,14 +80,14 @@ export class DifferenceRecorder {
     }
   }
 
-  /** Receives the plan's results. A znode without one is read again. */
-  addResults(items: readonly JobNodeResult[]): void {
-    for (const item of items)
-      for (let next; (next = this.#unreported.peek()) !== undefined;) {
-        if (next.path !== item.path && compareInTraversalOrder(next.path, item.path) > 0) break;
-        this.#addNext(next.path === item.path && item.action === 'same' ? item : null);
-      }
-  }
+  /** A znode without a step is read again. */
+  readonly read: StepReader = (step) => {
+    for (let next; (next = this.#unreported.peek()) !== undefined;) {
+      if (next.path !== step.path && compareInTraversalOrder(next.path, step.path) > 0) break;
+      const isIdentical = next.path === step.path && step.action === 'same';
+      this.#addNext(isIdentical && isReported(step) ? toNodeWriteReport(step) : null);
+    }
+  };
 
   /** Call this after a complete plan. Returns null if the job should read everything again. */
   finish(): PlannedDifferences | null {
@@ -98,7 +101,7 @@ export class DifferenceRecorder {
     return this.#listed.length > MAX_PLANNED_DIFFERENCES;
   }
 
-  #addNext(identical: JobNodeResult | null): void {
+  #addNext(identical: NodeWriteReport | null): void {
     const next = this.#unreported.shift();
     if (next === undefined || this.#isFull) return;
     const { path, czxids, isChanged } = next;

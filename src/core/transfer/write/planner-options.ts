@@ -1,4 +1,4 @@
-/** The settings and dependencies of the write planner, which decides which writes an import or a copy needs. */
+/** The settings and dependencies for planning the steps of a job, and for turning those into requests. */
 
 import type { ZooKeeper } from '../../client/api.ts';
 import type { UndoBeforeImageStore } from '../api.ts';
@@ -11,7 +11,7 @@ import type { WriteRule } from './step.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 import type { WideningGuard } from './widening-guard.ts';
 
-export interface WritePlannerOptions extends CounterOptions {
+export interface StepPlannerOptions extends CounterOptions {
   /** The absolute path of the target, without the chroot. */
   readonly root: string;
   readonly client: Pick<ZooKeeper, 'chroot'>;
@@ -22,13 +22,13 @@ export interface WritePlannerOptions extends CounterOptions {
   readonly ancestors: AncestorAclTracker;
   readonly widening?: WideningGuard | undefined;
   readonly juteMaxBuffer: number;
-  readonly dryRun: boolean;
-  /** Whether the job visits only selected znodes, so that one to delete may have children that it never sees. */
-  readonly isSelection?: boolean | undefined;
+  readonly log: JobResumeLog;
+}
+
+export interface WritePlannerOptions extends StepPlannerOptions {
   readonly isMoveSource?: boolean | undefined;
   readonly before: UndoBeforeImageStore | null;
   readonly tools: TransferPlatformUtils;
-  readonly log: JobResumeLog;
   readonly look: ReadTargetZnodeFn;
 }
 

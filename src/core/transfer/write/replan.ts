@@ -25,10 +25,10 @@ export function replanWrite(
   now: ZnodeRecordOrSkippedEntry | null,
   ours: boolean,
 ): ReplannedWrite {
-  const { act } = step;
+  const { act, relative: path, findings } = step;
   const current = asNodeRecord(now);
   const source = strategy.childrenFirst ? null : buildWantedRecord(step, current);
-  const znode = { path: step.relative, source, target: now, hasChildren: false, parentAcls: null, isOwnChange: ours };
+  const znode = { path, source, target: now, findings, hasChildren: false, parentAcls: null, isOwnChange: ours };
   const decision = applyRules(strategy.decide(znode), rules);
   if (!isReported(decision)) return { decision: null, act: null };
 

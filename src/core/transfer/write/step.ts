@@ -1,14 +1,15 @@
 /**
  * A step is the net change of one znode. The job's strategy proposes it, and each rule of the job then judges it. The
- * planner turns the result into requests.
+ * result is then shown or applied. A step streams with its values, so whoever keeps one keeps only a description.
  */
 
 import type { Acl } from '../../model/acl.ts';
 import type { HazardKind } from '../../model/hazards.ts';
 import type { SkipReason } from '../../model/skip-reasons.ts';
 import type { TransferZnodeAction } from '../api.ts';
+import type { ZnodeFindings } from '../findings.ts';
 import type { NodeRecord } from '../record.ts';
-import type { ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ParentAcls } from './ancestor-acls.ts';
 import { createDecision, createSkipDecision, type NodeWriteDecision } from './decide.ts';
 
@@ -18,6 +19,7 @@ export interface PairedZnode {
   readonly path: string;
   readonly source: ZnodeRecordOrSkippedEntry | null;
   readonly target: ZnodeRecordOrSkippedEntry | null;
+  readonly findings: ZnodeFindings;
   /** Whether the job has descendants of this znode to visit. */
   readonly hasChildren: boolean;
   /** Set if the target lacks the znode. A retry has none, because it keeps the ACL of its first attempt. */
@@ -45,12 +47,27 @@ export interface ZnodeStep extends PairedZnode, Omit<NodeWriteDecision, 'action'
   readonly want: NodeRecord | null;
   /** Set by the rule `chooseNewAcl`. */
   readonly newAcl: NewZnodeAcl | null;
+  /** Set if the step still describes a write that is not made. */
+  readonly refusedAction?: TransferZnodeAction | undefined;
 }
+
+export type ReportedStep = ZnodeStep & NodeWriteDecision;
 
 export interface CreateStep extends ZnodeStep {
   readonly action: 'create';
   readonly want: NodeRecord;
   readonly newAcl: NewZnodeAcl;
+}
+
+export interface UpdateStep extends ZnodeStep {
+  readonly action: 'change';
+  readonly want: NodeRecord;
+  readonly target: NodeRecord;
+}
+
+export interface RemovalStep extends ZnodeStep {
+  readonly action: 'remove';
+  readonly target: ZnodeRecordOrSkippedEntry;
 }
 
 /**
@@ -69,11 +86,12 @@ const NO_DECISION = { ...createDecision('same'), action: 'none' } as const;
 
 /** Returns a step with only this decision. Given a step, it drops what the earlier rules have added. */
 export function toStep(znode: PairedZnode, decision: NodeWriteDecision | null, want: NodeRecord | null): ZnodeStep {
-  const { path, source, target, hasChildren, parentAcls, isOwnChange } = znode;
+  const { path, source, target, findings, hasChildren, parentAcls, isOwnChange } = znode;
   return {
     path,
     source,
     target,
+    findings,
     hasChildren,
     parentAcls,
     isOwnChange,
@@ -93,17 +111,20 @@ export const skipZnode = (znode: PairedZnode, reason: SkipReason, message: strin
 export const failAsChanged = (znode: PairedZnode, message: string, blocks: boolean): ZnodeStep =>
   toStep(znode, { ...createDecision('fail'), reason: 'changed', message, blocks }, null);
 
-/** Keeps a znode and its descendants from being created. Its result still describes the znode. */
-export const refuseCreate = (
+/** Keeps a write from being made. Its result still describes it. The descendants of a new znode are skipped too. */
+export function refuseWrite(
   step: ZnodeStep,
   action: 'leave' | 'fail',
   { reason, message }: Pick<NodeWriteDecision, 'reason' | 'message'>,
-): ZnodeStep => ({ ...step, action, reason, message, blocks: true });
+): ZnodeStep {
+  const refusedAction = isReported(step) ? step.action : undefined;
+  return { ...step, action, refusedAction, reason, message, blocks: refusedAction === 'create' };
+}
 
 export const addWarnings = (step: ZnodeStep, ...kinds: HazardKind[]): ZnodeStep =>
   kinds.length === 0 ? step : { ...step, warnings: [...(step.warnings ?? []), ...kinds] };
 
-export const isReported = (step: ZnodeStep): step is ZnodeStep & NodeWriteDecision => step.action !== 'none';
+export const isReported = (step: ZnodeStep): step is ReportedStep => step.action !== 'none';
 
 export const isWrite = ({ action }: ZnodeStep): boolean =>
   action === 'create' || action === 'change' || action === 'remove';
@@ -113,3 +134,16 @@ export const isCreate = (step: ZnodeStep): step is CreateStep => step.action ===
 
 export const overwritesData = ({ action, differences }: ZnodeStep): boolean =>
   action === 'change' && differences.includes('data');
+
+export const isUpdate = (step: ZnodeStep): step is UpdateStep =>
+  step.action === 'change' && step.want !== null && asNodeRecord(step.target) !== null;
+
+export const isRemoval = (step: ZnodeStep): step is RemovalStep => step.action === 'remove' && step.target !== null;
+
+/** Whether this action creates, overwrites or deletes the value of the step's znode. */
+export const changesValue = (action: ZnodeStep['action'], { differences }: ZnodeStep): boolean =>
+  action === 'create' || action === 'remove' || (action === 'change' && differences.includes('data'));
+
+/** A write that an ACL forbids is still shown as a write, because another login may make it. */
+export const getShownAction = ({ action, reason, refusedAction }: ZnodeStep): ZnodeStep['action'] =>
+  reason === 'NoAuth' ? (refusedAction ?? action) : action;

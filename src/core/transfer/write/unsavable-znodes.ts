@@ -5,7 +5,7 @@ import type { RaiseHazardFn } from '../hazard-gate.ts';
 import type { NodeRecord } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord, isSkippedEntry } from '../source.ts';
-import { addWarnings, skipZnode, type WriteRule } from './step.ts';
+import { addWarnings, getShownAction, skipZnode, type WriteRule } from './step.ts';
 
 export const HIDDEN_ACL_MESSAGE = 'the digest hashes in the ACL are hidden, so the znode cannot be saved for an undo';
 
@@ -20,8 +20,8 @@ export const isKeptForHiddenAcl = ({ options, hazards }: TransferJobRun, record:
 export function keepUnsavableZnodes(raise: RaiseHazardFn): WriteRule {
   return (step) => {
     // A job never sends a deletion that is skipped here, so this also applies to one that its plan expects to fail.
-    const { path, target, action, plannedAction = action } = step;
-    if (plannedAction !== 'remove' || target === null) return step;
+    const { path, target } = step;
+    if (getShownAction(step) !== 'remove' || target === null) return step;
     if (isSkippedEntry(target))
       return skipZnode(step, 'unreadable', 'the znode is unreadable, so it cannot be saved for an undo', true);
 

@@ -12,7 +12,7 @@ import { asNodeRecord } from '../source.ts';
 import { addsReader, wouldExposeValue } from './acl-rules.ts';
 import type { PrivateValueIndex } from './private-values.ts';
 import type { RuleContext } from './rule-context.ts';
-import { addWarnings, isCreate, refuseCreate, skipZnode, type WriteRule, type ZnodeStep } from './step.ts';
+import { addWarnings, isCreate, refuseWrite, skipZnode, type WriteRule, type ZnodeStep } from './step.ts';
 
 type PrivateValueContext = RuleContext & { readonly privateValues: PrivateValueIndex | null };
 
@@ -71,7 +71,7 @@ function findExposure(
 }
 
 const skipWithoutSafeAcl = (step: ZnodeStep, message: string): ZnodeStep =>
-  refuseCreate(step, 'leave', { reason: 'aclNotStated', message });
+  refuseWrite(step, 'leave', { reason: 'aclNotStated', message });
 
 /** Guards a new znode whose source has hidden digest hashes. */
 export function guardSubstituteAcls({ session, raise }: RuleContext): WriteRule {

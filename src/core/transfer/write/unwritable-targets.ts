@@ -7,8 +7,8 @@ import { asNodeRecord } from '../source.ts';
 import type { RuleContext } from './rule-context.ts';
 import type { WriteRule } from './step.ts';
 
-export function guardUnwritableTargets({ run, mode, policy, raise }: RuleContext): WriteRule | undefined {
-  const isJudgedWhole = run.options.dryRun || mode.kind === 'atomic';
+export function guardUnwritableTargets({ run, isTransaction, policy, raise }: RuleContext): WriteRule | undefined {
+  const isJudgedWhole = run.options.dryRun || isTransaction === true;
   if (!isJudgedWhole || policy === 'skip') return undefined;
 
   return (step) => {

@@ -3,6 +3,7 @@
  * lost reply.
  */
 
+import { NO_FINDINGS } from '../findings.ts';
 import type { NodeRecord } from '../record.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
@@ -13,7 +14,7 @@ import type { WritePlannerOptions } from './planner-options.ts';
 import { decideWriteRetry } from './recheck.ts';
 import { replanWrite, type ReplannedWrite } from './replan.ts';
 
-type StepRole = Partial<Pick<WriteStep, 'leads' | 'second' | 'free' | 'finalAcl' | 'counter'>>;
+type StepRole = Partial<Pick<WriteStep, 'leads' | 'second' | 'free' | 'finalAcl' | 'counter' | 'findings'>>;
 
 /** Whether the znode is still as the plan expects it, so that a write that was never applied may be sent again. */
 function isAsPlanned(step: WriteStep, expected: NodeRecord | null, now: ZnodeRecordOrSkippedEntry | null): boolean {
@@ -43,6 +44,7 @@ export function createWriteStep(
     note,
     bytes,
     czxid: former?.stat?.czxid ?? null,
+    findings: NO_FINDINGS,
     leads: false,
     free: false,
     second: false,

@@ -59,13 +59,9 @@ export function toTransferJobOptions(command: TransferCommand): JobOptions {
   };
 }
 
-function toMirrorOptions({ newAcl, savePlan, plan }: MirrorTask, dryRun: boolean): Partial<JobOptions> {
-  return {
-    planning: dryRun ? 'preview' : 'plan',
-    newAcl,
-    ...(savePlan !== undefined && { savedPlan: 'saving' }),
-    ...(plan !== undefined && { savedPlan: 'applying' }),
-  };
+function toMirrorOptions({ newAcl, savePlan }: MirrorTask, dryRun: boolean): Partial<JobOptions> {
+  if (savePlan !== undefined) return { newAcl, plannedLogin: 'other' };
+  return { newAcl, plannedLogin: dryRun ? 'unknown' : 'same', plansFirst: true };
 }
 
 /** Returns the hazards that the command's options accept. */
@@ -118,7 +114,7 @@ export async function prepareTransferJobSpec(
         only: past?.only ?? null,
         undoesSession: task.verb === 'copy' && task.from.past?.undoSession !== undefined,
         ...pickWriteOptions(task),
-        extensions: await loadExtensions(task, sides.command, deps.dataDirectory),
+        ...(await loadValueOptions(task, sides.command, deps.dataDirectory)),
         archive,
       };
     }
@@ -159,9 +155,9 @@ async function loadValueComparer(task: Extract<TransferOperationAndOperands, { v
   return (await import('./patch-comparer.ts')).loadPatchComparer(task, dataDirectory);
 }
 
-async function loadExtensions(task: MirrorTask, { savedPlan }: TransferCommand, dataDirectory: string) {
-  if (task.patch === undefined && task.ignoredFields === undefined && savedPlan === undefined) return undefined;
-  return (await import('./patch-comparer.ts')).loadValueExtensions(task, savedPlan, dataDirectory);
+async function loadValueOptions(task: MirrorTask, { savedPlan }: TransferCommand, dataDirectory: string) {
+  if (task.patch === undefined && task.ignoredFields === undefined && savedPlan === undefined) return {};
+  return (await import('./patch-comparer.ts')).loadWriteValueOptions(task, savedPlan, dataDirectory);
 }
 
 async function loadRedactionRules(dataDirectory: string): Promise<RedactionRules> {

@@ -3,11 +3,9 @@
 import { addRelativeZnodes } from '#core/model/ignored-fields.ts';
 import { PlanFollower } from '#core/transfer/saved-plan/follower.ts';
 import type { SavedPlan } from '#core/transfer/saved-plan/plan.ts';
-import { createIgnoredFieldsExtension } from '#core/transfer/values/keep-ignored.ts';
-import { createPatchExtension } from '#core/transfer/values/patch-writes.ts';
+import { createIgnoredFieldsKeeper } from '#core/transfer/values/keep-ignored.ts';
 import type { ValueComparer } from '#core/transfer/values/ports.ts';
 import { createChangeComparer, createPatchComparer } from '#core/transfer/values/value-comparers.ts';
-import type { WriteExtension } from '#core/transfer/write/extensions.ts';
 import { loadSecretPathTest } from '../../lenses/node/secret-paths.ts';
 import type { MirrorTask, SubtreeOrExportFileArgument, TransferOperationAndOperands } from './parsed-command.ts';
 
@@ -28,15 +26,15 @@ export async function loadPatchComparer(
 export const loadChangeComparer = async (dataDirectory: string): Promise<ValueComparer> =>
   createChangeComparer(await loadSecretPathTest(dataDirectory));
 
-export async function loadValueExtensions(
+export async function loadWriteValueOptions(
   { from, to, patch, ignoredFields }: MirrorTask,
   plan: SavedPlan | undefined,
   dataDirectory: string,
-): Promise<WriteExtension[]> {
+) {
   const isSecretPath = await loadSecretPathTest(dataDirectory);
-  return [
-    ...(ignoredFields ? [createIgnoredFieldsExtension(addRelativeZnodes(ignoredFields, listRoots([from, to])))] : []),
-    ...(plan ? [new PlanFollower(plan, isSecretPath)] : []),
-    ...(patch ? [createPatchExtension(createChangeComparer(isSecretPath))] : []),
-  ];
+  return {
+    keepIgnored: ignoredFields && createIgnoredFieldsKeeper(addRelativeZnodes(ignoredFields, listRoots([from, to]))),
+    savedPlan: plan && new PlanFollower(plan, isSecretPath),
+    patch: patch && createChangeComparer(isSecretPath),
+  };
 }

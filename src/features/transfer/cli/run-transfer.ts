@@ -290,7 +290,7 @@ async function runJob(
     for (const notice of listWarningsBeforeTransferWrites(command)) stderr(`zooscope: ${notice}\n`);
   if (jobSpec.kind === 'write' && 'savePlan' in task && task.savePlan !== undefined)
     return (await import('./saved-plans.ts')).savePlan(task.savePlan, task, options, (recorder) =>
-      executeJob(sides, options, { ...jobSpec, extensions: [...(jobSpec.extensions ?? []), recorder] }, null),
+      executeJob(sides, options, { ...jobSpec, recorder }, null),
     );
   if (jobSpec.kind !== 'deleteMatches' || task.verb !== 'delete' || task.yes || settings.dryRun)
     return executeJob(sides, options, jobSpec, folder);

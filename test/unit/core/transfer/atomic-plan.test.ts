@@ -6,6 +6,7 @@ import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import type { JobOptions } from '#core/transfer/api.ts';
 import {
+  AS_COMMAND,
   createLiveEnsembleSubtreeRef,
   createSeededRandom,
   FakeTransferEnsemble,
@@ -36,7 +37,7 @@ function mirror(ensemble: FakeTransferEnsemble, interfere: (time: number) => voi
     if (images.some(({ path, action }) => path === '/t/b' && action === 'setData')) interfere(++times);
   };
   const spec = { kind: 'write', ...sides, only: null, policy: 'overwrite', removeExtra: true } as const;
-  return runTransferJob(spec, { planning: 'plan', accepts: [], ...options }, { before: { save } });
+  return runTransferJob(spec, { ...AS_COMMAND, accepts: [], ...options }, { before: { save } });
 }
 
 function rejectWritesTo(ensemble: FakeTransferEnsemble, rejected: string): void {

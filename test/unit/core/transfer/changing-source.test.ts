@@ -4,7 +4,12 @@ import { expect, test } from 'vitest';
 import { OPEN_ACL } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
 import type { JobOptions } from '#core/transfer/api.ts';
-import { createLiveEnsembleSubtreeRef, createSeededRandom, FakeTransferEnsemble } from './engine-helpers.ts';
+import {
+  AS_COMMAND,
+  createLiveEnsembleSubtreeRef,
+  createSeededRandom,
+  FakeTransferEnsemble,
+} from './engine-helpers.ts';
 import { runTransferJob } from './engine-helpers.ts';
 
 /** Copies /src, which gets a new child after each of the first `changes` syncs. Every walk starts with one. */
@@ -28,7 +33,7 @@ async function copy(changes: number, mode: CreateMode, options: Partial<JobOptio
   );
   const to = createLiveEnsembleSubtreeRef(target.source({ host: 'target' }), '/dst');
   const spec = { kind: 'write', from, to, policy: 'skip', removeExtra: false, only: null } as const;
-  const { end } = await runTransferJob(spec, { accepts: [], planning: 'plan', ...options });
+  const { end } = await runTransferJob(spec, { accepts: [], ...AS_COMMAND, ...options });
   return { end, copied: target.dump('/dst').size - 2 };
 }
 
@@ -43,7 +48,7 @@ test('a copy writes nothing if its source changes during the fourth plan too', a
 });
 
 test('a dry run lists a change of its source as a hazard', async () => {
-  const { end } = await copy(1, CreateMode.PERSISTENT, { dryRun: true, planning: 'preview' });
+  const { end } = await copy(1, CreateMode.PERSISTENT, { dryRun: true, plannedLogin: 'unknown' });
   expect(end.hazards).toMatchObject([{ kind: 'sourceChanged', paths: ['/src/job0'] }]);
 });
 

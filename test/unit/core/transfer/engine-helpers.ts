@@ -23,7 +23,18 @@ import type {
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import type { AppendOnlyLog, ExportInput, ExportOutput } from '#core/transfer/ports.ts';
+import { createDecision } from '#core/transfer/write/decide.ts';
+import { toStep, type ZnodeStep } from '#core/transfer/write/step.ts';
 import { FakeTransferEnsemble } from './fake-transfer-ensemble.ts';
+
+/** The options with which `zooscope import` and `zooscope copy` run their job. */
+export const AS_COMMAND = { plansFirst: true, plannedLogin: 'same' } as const;
+
+/** Creates a step without any record. */
+export function createStep(path: string, action: JobNodeResult['action']): ZnodeStep {
+  const znode = { path, source: null, target: null, findings: {}, hasChildren: false, parentAcls: null };
+  return toStep({ ...znode, isOwnChange: false }, createDecision(action), null);
+}
 
 const ACLS: readonly (readonly Acl[])[] = [
   OPEN_ACL,

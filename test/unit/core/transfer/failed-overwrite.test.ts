@@ -203,7 +203,10 @@ test.each([
 ])('without WRITE permission, the dry run predicts the overwrite with %s and %j', async (newAcl, children, outcome) => {
   const oldAcl = 'digest:alice:hash:ra';
   const target = createEnsembleWithAcls({ '/a': `old ${oldAcl}`, ...children });
-  const { items } = await runTransferJob(createOverwriteSpec(target, newAcl), { dryRun: true, planning: 'preview' });
+  const { items } = await runTransferJob(createOverwriteSpec(target, newAcl), {
+    dryRun: true,
+    plannedLogin: 'unknown',
+  });
   expect(listJobOutcomesForPath(items, '')).toEqual([outcome]);
   expect(await overwrite(target, newAcl)).toEqual([
     outcome,

@@ -5,8 +5,13 @@ import { OPEN_ACL } from '#core/model/acl.ts';
 import type { JobNodeResult } from '#core/transfer/api.ts';
 import { JobResumeLog, createWriteIntent, type JobCheckpoint } from '#core/transfer/job-log.ts';
 import type { NodeRecord } from '#core/transfer/record.ts';
-import { DeferredWriteStack } from '#core/transfer/write/deferred-actions.ts';
-import { MemoryAppendLog } from './engine-helpers.ts';
+import {
+  DeferredStack,
+  restoreDeferredWrites,
+  toCheckpointState,
+  type DeferredWrite,
+} from '#core/transfer/write/deferred-actions.ts';
+import { createStep, MemoryAppendLog } from './engine-helpers.ts';
 
 const createCheckpoint = (at: string | null, overrides: Partial<JobCheckpoint> = {}): JobCheckpoint => ({
   phase: 'running',
@@ -168,36 +173,36 @@ describe('the stack of deferred actions', () => {
     }) as const;
 
   test('returns the actions for subtrees that the traversal has left, deepest first', () => {
-    const stack = new DeferredWriteStack();
+    const stack = new DeferredStack<DeferredWrite>();
     for (const path of ['', 'a', 'a/b']) stack.push({ ...deferredRemove(path) });
-    expect(stack.popCompleted('a/b/c').map(({ relative }) => relative)).toEqual([]);
-    expect(stack.popCompleted('a/c').map(({ relative }) => relative)).toEqual(['a/b']);
-    expect(stack.popCompleted('ab').map(({ relative }) => relative)).toEqual(['a']);
-    expect(stack.popCompleted(null).map(({ relative }) => relative)).toEqual(['']);
+    expect(stack.advanceTo(createStep('a/b/c', 'same')).map(({ relative }) => relative)).toEqual([]);
+    expect(stack.advanceTo(createStep('a/c', 'same')).map(({ relative }) => relative)).toEqual(['a/b']);
+    expect(stack.advanceTo(createStep('ab', 'same')).map(({ relative }) => relative)).toEqual(['a']);
+    expect(stack.takeAll().map(({ relative }) => relative)).toEqual(['']);
   });
 
   test('blocks the ancestors of a znode that stays, but not its siblings', () => {
-    const stack = new DeferredWriteStack();
+    const stack = new DeferredStack<DeferredWrite>();
     for (const path of ['', 'a']) stack.push({ ...deferredRemove(path) });
-    stack.blockAll();
-    expect(stack.popCompleted('b').map(({ blocked }) => blocked)).toEqual([true]);
+    stack.advanceTo(createStep('a/x', 'leave'));
+    expect(stack.advanceTo(createStep('b', 'same')).map(({ blocked }) => blocked)).toEqual([true]);
     stack.push({ ...deferredRemove('b') });
-    expect(stack.popCompleted(null).map(({ relative, blocked }) => `${relative} ${String(blocked)}`)).toEqual([
+    expect(stack.takeAll().map(({ relative, blocked }) => `${relative} ${String(blocked)}`)).toEqual([
       'b false',
       ' true',
     ]);
   });
 
   test('is restored from a checkpoint unchanged', () => {
-    const stack = new DeferredWriteStack();
+    const stack = new DeferredStack<DeferredWrite>();
     for (const path of ['', 'a', 'a/b']) stack.push({ ...deferredRemove(path) });
-    stack.blockAll();
-    const restored = DeferredWriteStack.restore(
-      JSON.parse(JSON.stringify(stack.toCheckpointState())) as ReturnType<DeferredWriteStack['toCheckpointState']>,
+    stack.advanceTo(createStep('a/b/c', 'leave'));
+    const restored = restoreDeferredWrites(
+      JSON.parse(JSON.stringify(toCheckpointState(stack))) as ReturnType<typeof toCheckpointState>,
       'a/b/c',
     );
-    expect(restored.toCheckpointState()).toEqual(stack.toCheckpointState());
-    expect(restored.popCompleted(null).map(({ relative, version, blocked }) => [relative, version, blocked])).toEqual([
+    expect(toCheckpointState(restored)).toEqual(toCheckpointState(stack));
+    expect(restored.takeAll().map(({ relative, version, blocked }) => [relative, version, blocked])).toEqual([
       ['a/b', 2, true],
       ['a', 2, true],
       ['', 2, true],

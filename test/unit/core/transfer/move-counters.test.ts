@@ -7,6 +7,7 @@ import type { Acl } from '#core/model/acl.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import type { JobSpec } from '#core/transfer/api.ts';
 import {
+  AS_COMMAND,
   createLiveEnsembleSubtreeRef,
   createSeededRandom,
   FakeTransferEnsemble,
@@ -302,7 +303,7 @@ test.each([true, false])('a copy has no counter note for the znodes that it skip
   ensemble.setAcl('/src/queue', [...READ_ONLY, { perms: 31, id: { scheme: 'digest', id: 'app:x' } }]);
   const copy = { ...move, kind: 'write', only: null, removeExtra: false } as const;
 
-  const { end } = await runTransferJob(copy, { dryRun, planning: 'plan', accepts: ['writeFails'] });
+  const { end } = await runTransferJob(copy, { dryRun, ...AS_COMMAND, accepts: ['writeFails'] });
   expect(end.progress.leftOut).toEqual({ aclNotStated: 1, below: 1 });
   expect(end.counters).toMatchObject({ unknown: 0, advanced: 1, steps: 7 });
 });

@@ -11,6 +11,8 @@ import { DifferenceRecorder, MAX_PLANNED_DIFFERENCES } from '#core/transfer/writ
 import { FakeScheduler } from '#test/support/fake-scheduler.ts';
 import { listKafkaTopicPaths } from '#test/support/kafka-topics.ts';
 import {
+  AS_COMMAND,
+  createStep,
   addRandomTree,
   createExportFileSubtreeRef,
   createLiveEnsembleSubtreeRef,
@@ -64,7 +66,7 @@ function runPlanned(spec: WriteSpec, options: Partial<JobOptions> = {}, afterPla
     if (!hasPlanned) afterPlan();
     hasPlanned = true;
   };
-  return runTransferJob(spec, { planning: 'plan', ...options }, { onWarnings });
+  return runTransferJob(spec, { ...AS_COMMAND, ...options }, { onWarnings });
 }
 
 /** Returns the job's requests as a multiple of those of its dry run. */
@@ -133,7 +135,7 @@ test.each([1, 2, 3, 4, 6, 9])('the result is that of a full pass (seed %i)', asy
     }
     const policy: ConflictPolicy = seed % 3 === 0 ? 'skip' : 'overwrite';
     const job = { ...(seed % 2 === 0 ? spec : await toImport(spec)), policy, removeExtra: seed % 4 < 2 };
-    const result = await runPlanned(job, { exclude: ['b1*'], planning: isFullPass ? undefined : 'plan' });
+    const result = await runPlanned(job, { exclude: ['b1*'], plansFirst: !isFullPass });
     return { requests: result.end.progress.requests, outcome: { ...summarize(result), tree: to.dump('/a') } };
   };
   const full = await run(true);
@@ -156,7 +158,7 @@ describe('after the plan', () => {
     const { from, to, spec } = createTopics();
     to.setAcl(STATE, [{ perms: Perms.ALL - Perms.DELETE, id: { scheme: 'world', id: 'anyone' } }]);
     const askAboutHazards = async () => (to.set('/a/topic-0001', null), 'accept' as const);
-    await runTransferJob(spec, { planning: 'plan', accepts: [] }, { askAboutHazards });
+    await runTransferJob(spec, { ...AS_COMMAND, accepts: [] }, { askAboutHazards });
     expect(to.dump('/a')).toEqual(from.dump('/a'));
   });
 
@@ -174,9 +176,8 @@ describe('after the plan', () => {
   ])('the list of differences is limited: %j', async ({ count, isUsed }) => {
     const paths = ['', ...Array.from({ length: count - 1 }, (_, n) => `new-${n}`).sort(), 'same'];
     const recorder = new DifferenceRecorder('/a');
-    const item = { differences: [], reason: null, message: null, kind: 'persistent', dataLength: 0 } as const;
     for await (const pairs of recorder.observe(Readable.from([paths.map((path) => ({ path, a: null, b: null }))])))
-      recorder.addResults(pairs.map(({ path }) => ({ ...item, path, action: path === 'same' ? 'same' : 'create' })));
+      for (const { path } of pairs) recorder.read(createStep(path, path === 'same' ? 'same' : 'create'));
     expect(recorder.finish() !== null).toBe(isUsed);
   });
 
@@ -194,12 +195,12 @@ test('a job that is resumed from a checkpoint counts every znode once', async ()
   const changed = [...to.nodes.keys()].filter((path) => /[01]\/state$/.test(path));
   for (const path of changed) to.set(path, null);
   const log = new MemoryAppendLog();
-  const { job } = startTransferJob(spec, { planning: 'plan', nodesPerSecondMax: 1e9 }, { log });
+  const { job } = startTransferJob(spec, { ...AS_COMMAND, nodesPerSecondMax: 1e9 }, { log });
   to.after = (operation, path) => void (operation === 'setData' && path.includes('topic-0150') && job.cancel());
   expect(await job.run()).toMatchObject({ state: 'cancelled' });
   expect(log.lines.some((line) => line.startsWith('{"checkpoint"'))).toBe(true);
   to.after = () => undefined;
-  const { end } = await runTransferJob(spec, { planning: 'plan' }, { log });
+  const { end } = await runTransferJob(spec, { ...AS_COMMAND }, { log });
   const { same, change } = end.progress.counts;
   expect([same + change, end.progress.nodes]).toEqual([from.dump('/a').size, from.dump('/a').size]);
   expect(to.dump('/a')).toEqual(from.dump('/a'));

@@ -4,10 +4,9 @@ import { expect, test } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { formatAcl } from '#core/model/acl.ts';
 import type { JobOptions, TransferJobDeps } from '#core/transfer/api.ts';
-import type { RaiseHazardFn } from '#core/transfer/hazard-gate.ts';
 import { asNodeRecord } from '#core/transfer/source.ts';
-import type { WriteExtension } from '#core/transfer/write/extensions.ts';
-import { isCreate, isWrite, refuseCreate, skipZnode, type WriteRule } from '#core/transfer/write/step.ts';
+import { isCreate, isWrite, refuseWrite, skipZnode, type WriteRule } from '#core/transfer/write/step.ts';
+import { addTrialGuard } from '../../../support/trial-rule.ts';
 import {
   ALICE_IDENTITY,
   createCopyJobSpec,
@@ -15,23 +14,18 @@ import {
   formatZnodeAcl,
   readZnodeText,
 } from './acl-helpers.ts';
-import { listJobOutcomesForPath, runTransferJob, type FakeTransferEnsemble } from './engine-helpers.ts';
+import { AS_COMMAND, listJobOutcomesForPath, runTransferJob, type FakeTransferEnsemble } from './engine-helpers.ts';
 
 const SOURCE = { '/a': 'root', '/a/changed': 'new', '/a/created': 'new', '/a/created/child': 'new' };
 const TARGET = { '/a': 'root', '/a/changed': 'old' };
 
-const asGuard = (createRule: (raise: RaiseHazardFn) => WriteRule): WriteExtension => ({
-  beginPass: ({ run, to }) => ({ guards: [createRule(run.hazards.below(to.path))] }),
-});
-
 function copy(
   from: FakeTransferEnsemble,
   to: FakeTransferEnsemble,
-  extensions: readonly WriteExtension[],
   options: Partial<JobOptions> = {},
   deps: Partial<TransferJobDeps> = {},
 ) {
-  const spec = createCopyJobSpec(from, to.source({ ids: [ALICE_IDENTITY] }), { policy: 'overwrite', extensions });
+  const spec = createCopyJobSpec(from, to.source({ ids: [ALICE_IDENTITY] }), { policy: 'overwrite' });
   return runTransferJob(spec, options, deps);
 }
 
@@ -47,19 +41,20 @@ test.each([
     return step;
   };
 
-  await copy(from, to, [asGuard(() => recordAcls)], options);
+  addTrialGuard(() => recordAcls);
+  await copy(from, to, options);
   expect([seen.get('new'), formatZnodeAcl(to, '/a/new')]).toEqual([expected, expected]);
 });
 
 test('a guard that raises a stopping hazard refuses a planned job before its first write', async () => {
   const to = createEnsembleWithAcls(TARGET);
   const before = to.dump('/a');
-  const stopAtCreates = asGuard((raise) => (step) => {
+  addTrialGuard(({ raise }) => (step) => {
     if (isCreate(step)) raise('brokenSyntax', step.path);
     return step;
   });
 
-  const { end } = await copy(createEnsembleWithAcls(SOURCE), to, [stopAtCreates], { planning: 'plan', accepts: [] });
+  const { end } = await copy(createEnsembleWithAcls(SOURCE), to, { ...AS_COMMAND, accepts: [] });
   expect(end.hazards).toEqual([{ kind: 'brokenSyntax', count: 2, paths: ['/a/created', '/a/created/child'] }]);
   expect(to.dump('/a')).toEqual(before);
 });
@@ -67,24 +62,31 @@ test('a guard that raises a stopping hazard refuses a planned job before its fir
 test('a refused create skips its descendants, and the other writes are made', async () => {
   const to = createEnsembleWithAcls(TARGET);
   const refuse: WriteRule = (step) =>
-    step.path === 'created' ? refuseCreate(step, 'leave', { reason: 'aclNotStated', message: null }) : step;
+    step.path === 'created' ? refuseWrite(step, 'leave', { reason: 'aclNotStated', message: null }) : step;
 
-  const { end, items } = await copy(createEnsembleWithAcls(SOURCE), to, [asGuard(() => refuse)]);
+  addTrialGuard(() => refuse);
+  const { end, items } = await copy(createEnsembleWithAcls(SOURCE), to);
   expect(listJobOutcomesForPath(items, 'created')).toEqual(['leave aclNotStated']);
   expect(end.progress.leftOut).toEqual({ aclNotStated: 1, below: 1 });
   expect([to.nodes.has('/a/created'), readZnodeText(to, '/a/changed')]).toEqual([false, 'new']);
 });
 
-test('a guard sees no write that a limit has dropped, even if its extension comes first', async () => {
+test('a guard sees no write that a review has left out', async () => {
   const written: string[] = [];
   const recordWrites: WriteRule = (step) => {
     if (isWrite(step)) written.push(step.path);
     return step;
   };
-  const dropCreates: WriteRule = (step) => (step.action === 'create' ? skipZnode(step, 'notInPlan', null, true) : step);
+  const spec = createCopyJobSpec(createEnsembleWithAcls(SOURCE), createEnsembleWithAcls(TARGET).source(), {
+    policy: 'overwrite',
+  });
+  const { items } = await runTransferJob({ ...spec, review: 'list' }, { dryRun: true });
+  const rows = items
+    .filter(({ path }) => path === 'changed')
+    .map(({ path, review }) => ({ path, token: review?.token ?? '' }));
 
-  const extensions = [asGuard(() => recordWrites), { beginPass: () => ({ limits: [dropCreates] }) }];
-  await copy(createEnsembleWithAcls(SOURCE), createEnsembleWithAcls(TARGET), extensions);
+  addTrialGuard(() => recordWrites);
+  await runTransferJob({ ...spec, review: { rows, createsAfter: null, atomic: false } });
   expect(written).toEqual(['changed']);
 });
 
@@ -96,13 +98,8 @@ test('after a conflict, a rule judges the state that the other client has left',
     if (images.some(({ path }) => path === '/a/changed')) to.set('/a/changed', encodeUtf8('theirs'));
   };
 
-  const { items } = await copy(
-    createEnsembleWithAcls(SOURCE),
-    to,
-    [asGuard(() => keepModified)],
-    {},
-    { before: { save } },
-  );
+  addTrialGuard(() => keepModified);
+  const { items } = await copy(createEnsembleWithAcls(SOURCE), to, {}, { before: { save } });
   expect(listJobOutcomesForPath(items, 'changed')).toEqual(['leave changed']);
   expect(readZnodeText(to, '/a/changed')).toBe('theirs');
 });

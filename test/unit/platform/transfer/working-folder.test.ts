@@ -9,7 +9,7 @@ import { preselectRows, type ReviewRow } from '#app/compare/view/review/review-s
 import { OPEN_ACL } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
 import { posixTest, skipWithoutSymlinks } from '#test/support/platform.ts';
-import { runTransferJob } from '../../core/transfer/engine-helpers.ts';
+import { AS_COMMAND, runTransferJob } from '../../core/transfer/engine-helpers.ts';
 import {
   ensemble,
   exportFolder,
@@ -279,7 +279,7 @@ describe('an import of a working folder', () => {
       questions.push(...findings.map(({ paths }) => paths));
       return 'avoid';
     };
-    await importFolder('/conf', MIRROR, { planning: 'plan', accepts: [] }, { askAboutHazards });
+    await importFolder('/conf', MIRROR, { ...AS_COMMAND, accepts: [] }, { askAboutHazards });
     expect([questions, readZnodes('/conf')]).toEqual([[NAMED], WITHOUT_STRAYS]);
   });
 

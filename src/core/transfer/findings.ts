@@ -1,0 +1,22 @@
+/** What the stages of a copy have found out about one znode. It travels with the znode's pair and its step. */
+
+import type { ValueDetails } from '../model/value-details.ts';
+
+export type SettingsRefusal = 'settingsUnreadable' | 'settingsUnwritable';
+
+export interface ZnodeFindings {
+  /** What differs inside the value, for a review. Here `a` is the source. */
+  readonly values?: ValueDetails;
+  /** The old and the new settings or lines, for `--patch` and saved plans. Here `a` is the target. */
+  readonly patch?: ValueDetails;
+  /** Why the selected part of the znode cannot be copied. */
+  readonly refusal?: SettingsRefusal | 'changed';
+  /** Set if the target keeps an ACL with more readers than the source has. */
+  readonly isExposed?: true;
+  /** The state of the target whose ignored settings are kept, and the ignored keys that could not be kept. */
+  readonly ignored?: { readonly version: string; readonly keys: string };
+  /** Set if the target already has everything that a saved plan shows as new. */
+  readonly hasPlannedResult?: true;
+}
+
+export const NO_FINDINGS: ZnodeFindings = {};
