@@ -19,7 +19,8 @@ import { toZnodeLinkSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { forEachZnodeWithDataOrAcl } from '../traversal.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
-import { toLiveSubtreeRef, previewAndRunJob } from '../writing/subtree-jobs.ts';
+import { runConfirmedJob } from '../writing/confirmed-job.ts';
+import { toLiveSubtreeRef } from '../writing/subtree-jobs.ts';
 import { printLineDiff } from '../writing/single-node.ts';
 import { applyConsoleChange, expectTypedVersion, readBeforeImageOrThrow } from '../writing/recorded-writes.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
@@ -127,7 +128,7 @@ async function setAcl(call: CommandInvocation): Promise<void> {
 
   if (args.isEnabled('-R', 'recursive')) {
     if (version !== undefined && version !== -1) throw createUsageError('oneOf', { flags: '-R, -v' });
-    await previewAndRunJob(call, { work: { kind: 'setAcl', at: subtree, acl, mode: 'replace' } });
+    await runConfirmedJob(call, { work: { kind: 'setAcl', at: subtree, acl, mode: 'replace' } });
     if (args.isEnabled('-s')) call.printStat((await client.getACL(path, call.readOptions)).stat);
     return;
   }

@@ -43,9 +43,8 @@ import {
   printPathPreview,
   printWarnings,
   runConsoleJob,
-  previewAndRunJob,
-  type CopyFlags,
 } from '../writing/subtree-jobs.ts';
+import { runConfirmedJob, type CopyFlags } from '../writing/confirmed-job.ts';
 import { printUndoHint } from '../writing/undo-stack.ts';
 import { loadComparer, printPatch } from './diff-values.ts';
 import { parseAclFlag } from './acls.ts';
@@ -248,7 +247,7 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
       keepCounters: parseKeepCounters(call),
       only,
     } as const;
-    return previewAndRunJob(call, {
+    return runConfirmedJob(call, {
       work: addCustomFormatGuard(work, to.session.profileId, () => call.host.loadCustomFormats()),
       session: to.session,
       weight: recursive && !args.isEnabled('skip_prompt') ? 'many' : 'one',
@@ -323,7 +322,7 @@ async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
 function move(call: CommandInvocation): Promise<void> {
   const side = (name: string): LiveSubtreeRef => toLiveSubtreeRef(call, call.targetPath(call.args.text(name)));
   if (call.output.canAsk) call.note('moveLosesMode');
-  return previewAndRunJob(call, {
+  return runConfirmedJob(call, {
     work: {
       kind: 'move',
       from: side('src'),

@@ -6,11 +6,10 @@
 import { onCancel } from '#core/base/signal.ts';
 import { getJobWarningMessageParams } from '#core/model/warning-message.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { describeHazard, describeHazardWithAdvice } from '#core/model/hazard-refusal.ts';
-import { failsDryRun, omitRepeatedWarnings, type HazardFinding } from '#core/model/hazards.ts';
+import { describeHazard } from '#core/model/hazard-refusal.ts';
+import type { HazardFinding } from '#core/model/hazards.ts';
 import { formatWarningPaths, type JobWarning } from '#core/model/job-warnings.ts';
-import { countExpectedSkips, isWrittenWithoutAcl } from '#core/model/skip-reasons.ts';
-import { getZnodeName, findCommonAncestor } from '#core/model/znode-path.ts';
+import { countExpectedSkips } from '#core/model/skip-reasons.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import type {
   UndoBeforeImageStore,
@@ -21,26 +20,21 @@ import type {
   LiveSubtreeRef,
   JobOptions,
   JobSpec,
-  ReviewSelection,
 } from '#core/transfer/api.ts';
 import { splitLowerCounters, type CounterDifferenceGroup } from '#core/model/sequence-counters.ts';
-import { MAX_REPEATED_PLANS } from '#core/model/export-consistency.ts';
 import { describeWriteHeap } from '#core/model/write-heap.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { ConsoleError, createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
-import type { ConsoleSession } from '../ports.ts';
-import { confirmWrite, throwIfSessionReadOnly, type WriteRiskLevel } from './confirm-write.ts';
 import { addCounterFlagHint } from './counter-flags.ts';
-import { createDryRunRefusal, listFlagAcceptances, throwIfScriptHasHazards } from './hazard-flags.ts';
-import { toConsoleWriteSession, getUndoIdField, pushUndoEntry, printUndoHint } from './undo-stack.ts';
+import { toConsoleWriteSession, getUndoIdField, pushUndoEntry } from './undo-stack.ts';
 import type { ChangeLabel, NodeToDelete } from '#app/writes/service/change.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { toBackendMessageSegment } from '../texts/texts.ts';
 
 /** The number of paths that are printed in a preview or in a list of failures. */
-const MAX_LISTED_PATHS = 10;
+export const MAX_LISTED_PATHS = 10;
 /** The maximum number of znodes that one command can delete. The list of these znodes is held in memory. */
 export const MAX_ZNODES_PER_DELETION = 500_000;
 const SIGNS = { create: ['added', '+ '], change: ['note', '~ '], remove: ['removed', '- '] } as const;
@@ -63,7 +57,7 @@ export function printDenials(call: CommandInvocation, denials: readonly KeyedMes
 
 export type ConsoleJobDeps = Pick<TransferJobDeps, 'clock' | 'tools' | 'onItems' | 'onProgress' | 'onMoveCopied'>;
 
-interface ConsoleJobResult extends Pick<JobResult, 'hazards' | 'mayMixStates' | 'ignored'> {
+export interface ConsoleJobResult extends Pick<JobResult, 'hazards' | 'mayMixStates' | 'ignored'> {
   readonly counts: JobCounts;
   readonly warnings: readonly JobWarning[];
   readonly undoBytes: number;
@@ -152,7 +146,7 @@ export async function runConsoleJob(
 }
 
 /** Warns about the counters that a move or an undo does not keep, unless the preview has `shown` as many. */
-function printCountersNotKept(
+export function printCountersNotKept(
   call: CommandInvocation,
   counters: JobResult['counters'],
   shown?: JobResult['counters'],
@@ -189,7 +183,7 @@ export function printWarnings(
   for (const warning of warnings) call.warn('jobWarning', { problem: describe(warning) });
 }
 
-async function loadJobFactory({ host }: CommandInvocation, options: Partial<JobOptions>) {
+export async function loadJobFactory({ host }: CommandInvocation, options: Partial<JobOptions>) {
   const createTransferJob = await host.loadJobFactory();
   return (spec: JobSpec, dryRun: boolean, deps: ConsoleJobDeps, before: UndoBeforeImageStore | null) =>
     createTransferJob(
@@ -220,210 +214,6 @@ export const toLiveSubtreeRef = (call: CommandInvocation, path: string, session 
     identities: [...session.source.identities, ...(session === call.session ? call.state.identities : [])],
   },
 });
-
-export interface CopyFlags {
-  readonly inheritsAcls?: boolean;
-  readonly skipIgnored?: boolean | undefined;
-}
-
-interface ConfirmedJobOptions extends CopyFlags {
-  readonly work: Extract<JobSpec, { kind: 'write' | 'move' | 'setAcl' }>;
-  /** The session that the job writes to. Defaults to the console's session. */
-  readonly session?: ConsoleSession;
-  readonly weight?: WriteRiskLevel;
-  readonly nodesMax?: number | undefined;
-  /** The ACL of new znodes. Existing ones then keep theirs. */
-  readonly newAcl?: JobOptions['newAcl'];
-}
-
-interface SampledChange {
-  readonly path: string;
-  readonly action: keyof typeof SIGNS;
-}
-
-/** An overwritten znode that keeps its hidden ACL has only a warning. */
-const lacksWantedAcl = (item: JobNodeResult): boolean =>
-  isWrittenWithoutAcl(item) && !(item.action === 'change' && item.reason === 'aclMasked');
-
-/** Performs a dry run of a job. It collects the first changes that the job would make, and the tokens of a review. */
-async function previewJob(
-  call: CommandInvocation,
-  spec: ConfirmedJobOptions['work'],
-  root: string,
-  options: Partial<JobOptions>,
-) {
-  const rows: ReviewSelection['rows'][number][] = [];
-  const sample: SampledChange[] = [];
-  const deletions: SampledChange[] = [];
-  const preview = await runConsoleJob(
-    call,
-    root,
-    createReadingJobRunner(call, spec, options),
-    ({ action, review, path: relative }, path) => {
-      if (review?.token != null) rows.push({ path: relative, token: review.token });
-      if ((action === 'create' || action === 'change') && sample.length < MAX_LISTED_PATHS)
-        sample.push({ path, action });
-      if (action === 'remove' && spec.kind !== 'move' && deletions.length < MAX_ZNODES_PER_DELETION)
-        deletions.push({ path, action });
-    },
-    lacksWantedAcl,
-  );
-  const print = (): void => {
-    const { create, change, remove } = preview.counts;
-    printPathPreview(call, sample, create + change);
-    if (deletions.length > 0)
-      printPathPreview(call, deletions, remove, call.scope.flags.dryRun ? deletions.length : MAX_LISTED_PATHS);
-  };
-  return { preview, print, selection: { rows, createsAfter: null, atomic: false } };
-}
-
-/** Repeats a preview during which the source has changed. */
-async function previewQuietSource(...args: Parameters<typeof previewJob>): ReturnType<typeof previewJob> {
-  for (let repeats = 0; ; repeats++) {
-    const result = await previewJob(...args);
-    const hasChanged = result.preview.hazards?.some(({ kind }) => kind === 'sourceChanged') === true;
-    if (!hasChanged || repeats === MAX_REPEATED_PLANS) return result;
-  }
-}
-
-/**
- * A copy is judged by its hazards. Another job runs only if its whole preview is free of skips. A failed preview also
- * names the hazards that it has found, because they would refuse the next run.
- */
-function assertPreviewPassed(
-  call: CommandInvocation,
-  spec: ConfirmedJobOptions['work'],
-  preview: ConsoleJobResult,
-  needsYes: boolean,
-): void {
-  try {
-    preview.throwIfEnded();
-    if (spec.kind !== 'write') preview.check(true);
-  } catch (error) {
-    const { hazards = [] } = preview;
-    const { dryRun, yes } = call.scope.flags;
-    if (hazards.length > 0 && needsYes && !yes && !dryRun && !call.output.canAsk) call.note('notConfirmed');
-    printWarnings(call, hazards, describeHazardWithAdvice);
-    throw error;
-  }
-}
-
-/** Returns the fields of the job's operation in the undo journal. */
-function describeJob(spec: ConfirmedJobOptions['work']) {
-  if (spec.kind === 'setAcl') return { path: spec.at.path, job: 'setAcl' };
-  if (spec.kind === 'write') return { path: spec.to.path };
-  const moved = { from: spec.from.path, to: spec.to.path };
-  return { path: findCommonAncestor([moved.from, moved.to]), job: 'move', moved: [moved] };
-}
-
-/** Previews a job with a dry run, asks for confirmation, and then runs it. */
-export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJobOptions): Promise<void> {
-  const { work: spec, session = call.session, weight = 'many', nodesMax = 0, skipIgnored, newAcl } = job;
-  const options = {
-    acl: !job.inheritsAcls && newAcl === undefined,
-    newAcl,
-    skipIgnored,
-    accepts: listFlagAcceptances(call),
-  };
-  throwIfSessionReadOnly(session);
-  const { path: root } = spec.kind === 'setAcl' ? spec.at : spec.to;
-  // After a prompt, the job must overwrite and delete only what the user has seen.
-  const isReviewed = spec.kind !== 'setAcl' && spec.policy === 'overwrite' && call.output.canAsk;
-  const previewed = isReviewed ? ({ ...spec, review: 'list' } as const) : spec;
-  const planning = call.scope.flags.dryRun ? 'preview' : 'plan';
-  const previewOptions = spec.kind === 'write' ? ({ ...options, planning } as const) : options;
-  const { preview, print, selection } = await previewQuietSource(call, previewed, root, previewOptions);
-
-  const { hazards = [] } = preview;
-  const { create, change, remove } = preview.counts;
-  const total = create + change + (spec.kind === 'move' ? 0 : remove);
-  const counters = (preview.counters?.advanced ?? 0) + (preview.counters?.versions ?? 0);
-  const hasWrites = total + counters > 0 || spec.kind === 'move';
-  assertPreviewPassed(call, spec, preview, weight === 'many');
-  preview.warn(spec.kind === 'move');
-  printWarnings(call, omitRepeatedWarnings(preview.warnings, hazards));
-  if (nodesMax > 0 && total > nodesMax) throw createCommandError('moreThanAllowed', { nodes: total, most: nodesMax });
-  throwIfScriptHasHazards(call, hazards, weight === 'many');
-  printWarnings(call, hazards, describeHazardWithAdvice);
-  if (call.scope.flags.dryRun && (failsDryRun(hazards) || preview.isIncomplete)) {
-    print();
-    if (failsDryRun(hazards)) throw createDryRunRefusal();
-    preview.check(true);
-  }
-  if (!hasWrites) {
-    preview.check(true);
-    return call.note(preview.counts.leave > 0 ? 'allThere' : 'nothingToDo');
-  }
-
-  // With a hazard, even `skip_prompt` asks.
-  const riskLevel = hazards.length > 0 ? 'many' : weight;
-  const what =
-    spec.kind === 'move'
-      ? call.text('willMove', { path: spec.from.path, nodes: total })
-      : call.text('willChangeMany', { path: root, ...preview.counts });
-  const wasConfirmed = await confirmWrite(call, {
-    riskLevel,
-    session,
-    what,
-    record: { bytes: preview.undoBytes },
-    preview: print,
-    ...(riskLevel === 'many' ? { name: getZnodeName(root) || '/' } : {}),
-  });
-
-  const confirmed = isReviewed && wasConfirmed ? { ...spec, review: selection } : spec;
-  const accepts = [...options.accepts, ...hazards.map(({ kind }) => kind)];
-  await runPreviewedJob(call, { spec: confirmed, options: { ...options, accepts }, session, root, preview });
-}
-
-interface PreviewedJob {
-  readonly spec: ConfirmedJobOptions['work'];
-  readonly options: Partial<JobOptions>;
-  readonly session: ConsoleSession;
-  readonly root: string;
-  readonly preview: ConsoleJobResult;
-}
-
-async function runPreviewedJob(
-  call: CommandInvocation,
-  { spec, options, session, root, preview }: PreviewedJob,
-): Promise<void> {
-  const { writer } = call.host;
-  const writeSession = toConsoleWriteSession(session);
-  const label = describeJob(spec);
-  let operationId: string | null = null;
-  const runJob = async (listeners: ConsoleJobDeps): Promise<JobResult> => {
-    const createConsoleJob = await loadJobFactory(call, options);
-    const deps: ConsoleJobDeps = {
-      ...listeners,
-      onMoveCopied: (counters) => printCountersNotKept(call, counters, preview.counters),
-    };
-    const job = await writer.prepareJob([{ ...writeSession.origin, kind: 'transfer', ...label }], (before) =>
-      createConsoleJob(spec, false, deps, before),
-    );
-    const kind = spec.kind === 'write' ? 'copy' : spec.kind;
-    return writer
-      .runJob(writeSession, { kind, path: root }, job, call.signal)
-      .finally(() => (operationId = job.operationId));
-  };
-  const deleted: SampledChange[] = [];
-  const onItem = ({ action }: JobNodeResult, path: string): void => {
-    call.state.seen.delete(path);
-    if (call.args.isEnabled('verbose')) call.printResult([`${action} `, toZnodeLinkSegment(path)], { action, path });
-    else if (action === 'remove' && spec.kind !== 'move' && deleted.length < MAX_LISTED_PATHS)
-      deleted.push({ path, action });
-  };
-  const { counts, check, warnings, mayMixStates } = await runConsoleJob(call, root, runJob, onItem, lacksWantedAcl);
-  if (deleted.length > 0) printPathPreview(call, deleted, counts.remove);
-  const isNew = ({ kind, count }: JobWarning): boolean =>
-    !preview.warnings.some((shown) => shown.kind === kind && shown.count >= count);
-  printWarnings(call, warnings.filter(isNew));
-  pushUndoEntry(call, root, { profileId: session.profileId, operationId });
-  call.printResult(null, { path: root, ...counts, ...(await getUndoIdField(call)) });
-  call.note('changedMany', counts);
-  printUndoHint(call);
-  check();
-  if (mayMixStates) throw createCommandError('copyNotConsistent');
-}
 
 interface DeletionResult {
   readonly check: () => void;
