@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { createUndoJob } from '#app/history/service/undo-job.ts';
 import { silentLogger } from '#core/base/logger.ts';
+import type { HazardKind } from '#core/model/hazards.ts';
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import { openCommandLineJournal } from '#features/console/cli/journal.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
@@ -33,7 +34,7 @@ export async function undoArchivedJob(
   home: string,
   operationId: string,
   source: JobSessionProvider,
-  options: { readonly conflicts?: 'leave' | 'overwrite'; readonly acceptsAcl?: boolean } = {},
+  options: { readonly conflicts?: 'leave' | 'overwrite'; readonly accepts?: readonly HazardKind[] } = {},
 ) {
   const journal = openCommandLineJournal(home, { logger: silentLogger });
   const { path } = (await journal.get(operationId)).operation;

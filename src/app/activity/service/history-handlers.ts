@@ -202,16 +202,7 @@ async function previewSides(deps: HistoryDeps, request: UndoRequest, signal: Can
 
 async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<JobService['startCustomJob']> {
   const { writer, transfers } = deps;
-  const {
-    connectionId,
-    indexes,
-    conflicts,
-    acceptsAcl,
-    acceptsTableVersions,
-    keepCounters,
-    allowsPartial = false,
-    isStrict = false,
-  } = request;
+  const { connectionId, indexes, conflicts, accepts, keepCounters, allowsPartial = false, isStrict = false } = request;
   const sides = await resolveUndoRequest(deps, request);
   const [first, ...later] = sides;
   // The dispatcher has checked only the first connection.
@@ -220,7 +211,7 @@ async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<Jo
   const { operationId } = first.operation;
   const path = findCommonRootOfOperation(first.operation);
   const moves = createMoveLookup(deps, sides);
-  const options = { conflicts, acceptsAcl, acceptsTableVersions, keepCounters, allowsPartial, isStrict, moves };
+  const options = { conflicts, accepts, keepCounters, allowsPartial, isStrict, moves };
   return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, async (listeners, jobId) => {
     const sequence = new JobSequence();
     const prepare = async (side: UndoSide, selected: readonly number[] | null) => {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Previews an undo, and asks how to handle znodes that have changed since the operation. */
 import { computed, ref, shallowRef, watch } from 'vue';
+import type { HazardKind } from '#core/model/hazards.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { formatPathsInText } from '#core/values/readable-names.ts';
 import type { Failure } from '../../shared/contract/shapes.ts';
@@ -11,7 +12,7 @@ import {
   getWriteUnlock,
   MAX_VALUES_WITHOUT_NAME,
 } from '../../connections/view/stores/connections.ts';
-import { hasSkippedEntries, isStrictUndo, type UndoRequest } from '../../history/contract/history.ts';
+import { hasSkippedEntries, isStrictUndo, UNDO_ACL_HAZARDS, type UndoRequest } from '../../history/contract/history.ts';
 import { useHistoryStore, type HistoryOperation, type UndoPreview } from '../../history/view/stores/history.ts';
 import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
@@ -81,8 +82,12 @@ const { result: preview, failure: previewFailure, load, clear } = useRequest<Und
 /** Why the connection may not be the ensemble on which the operation ran. */
 const targetMismatch = shallowRef<Failure | null>(null);
 const confirmTarget = ref<boolean>(false);
-const acceptsAcl = ref<boolean>(false);
-const acceptsTableVersions = ref<boolean>(false);
+const isAclChecked = ref<boolean>(false);
+const isTableChecked = ref<boolean>(false);
+const accepts = computed((): HazardKind[] => [
+  ...(isAclChecked.value ? UNDO_ACL_HAZARDS : []),
+  ...(isTableChecked.value ? (['unequalTableVersions'] as const) : []),
+]);
 const counterChoice = ref<'undecided' | 'keep' | 'reset'>('undecided');
 const nodeCount = computed(() => preview.value?.total ?? indexes?.length ?? operation.nodes);
 const changeCount = computed(() => (preview.value ? countUndoChanges(preview.value) : nodeCount.value));
@@ -103,7 +108,7 @@ const unlock = computed(() => {
 const needsCounterChoice = computed(
   () => preview.value?.counterSteps !== undefined && counterChoice.value === 'undecided',
 );
-const needsTableConsent = computed(() => preview.value?.unequalTables !== undefined && !acceptsTableVersions.value);
+const needsTableConsent = computed(() => preview.value?.unequalTables !== undefined && !isTableChecked.value);
 const canUndo = computed(
   () => preview.value !== null && !isBlocked.value && !needsCounterChoice.value && !needsTableConsent.value,
 );
@@ -122,7 +127,7 @@ const submitLabel = computed(() => {
   // Only the preview knows the size of a command's job.
   return changeCount.value === 0 ? t(`history.${verb.value}`) : count(`history.${verb.value}Count`, changeCount.value);
 });
-/** The key of the label for `acceptsAcl`. A preview that accepts exposed values no longer names them. */
+/** The key of the ACL checkbox's label. A preview that accepts exposed values no longer names them. */
 const aclConsent = ref<ReturnType<typeof findAclConsent>>();
 
 const describeChoice = (choice: 'leave' | 'overwrite'): string =>
@@ -135,15 +140,14 @@ const toRequest = (): UndoRequest => ({
   indexes: indexes && [...indexes],
   conflicts: conflicts.value,
   confirmTarget: confirmTarget.value,
-  acceptsAcl: acceptsAcl.value,
-  acceptsTableVersions: acceptsTableVersions.value,
+  accepts: accepts.value,
   keepCounters: counterChoice.value === 'undecided' ? undefined : counterChoice.value === 'keep',
 });
 
 async function loadPreview(): Promise<void> {
   clear();
   await load((signal) => history.previewUndo(toRequest(), signal));
-  if (preview.value !== null && !acceptsAcl.value) aclConsent.value = findAclConsent(preview.value);
+  if (preview.value !== null && !isAclChecked.value) aclConsent.value = findAclConsent(preview.value);
   const failure = previewFailure.value;
   if (failure?.code !== 'TargetUnconfirmed' && failure?.code !== 'OtherEnsemble') return;
   targetMismatch.value = failure;
@@ -151,11 +155,11 @@ async function loadPreview(): Promise<void> {
 }
 // The user has accepted only what the preview has shown, and Overwrite reaches further znodes.
 watch(conflicts, () => {
-  acceptsAcl.value = false;
-  acceptsTableVersions.value = false;
+  isAclChecked.value = false;
+  isTableChecked.value = false;
 });
 watch(
-  [conflicts, confirmTarget, acceptsAcl, () => connections.liveSessions.get(connectionId)],
+  [conflicts, confirmTarget, isAclChecked, () => connections.liveSessions.get(connectionId)],
   () => void loadPreview(),
   {
     immediate: true,
@@ -178,7 +182,7 @@ async function undo(): Promise<void> {
     :submit="submitLabel"
     :unlock="isBlocked ? undefined : unlock"
     :action="isBlocked ? skip : undo"
-    :danger="targetMismatch !== null || acceptsAcl || acceptsTableVersions"
+    :danger="targetMismatch !== null || accepts.length > 0"
     :disabled="!canUndo && !isBlocked"
     :confirmation="confirmation"
     :failure-title="t(`history.${verb}Failed`)"
@@ -229,8 +233,8 @@ async function undo(): Promise<void> {
         "
       />
     </template>
-    <Checkbox v-if="preview?.unequalTables" v-model="acceptsTableVersions" :label="t('history.acceptTableVersions')" />
-    <Checkbox v-if="aclConsent" v-model="acceptsAcl" :label="t(`history.${aclConsent}`)" />
+    <Checkbox v-if="preview?.unequalTables" v-model="isTableChecked" :label="t('history.acceptTableVersions')" />
+    <Checkbox v-if="aclConsent" v-model="isAclChecked" :label="t(`history.${aclConsent}`)" />
     <template v-if="skip && (previewFailure || targetMismatch)" #aside>
       <Button @click="skip">{{ t('history.skip') }}</Button>
     </template>

@@ -31,7 +31,7 @@ export const isAlreadyReverted = (preview: UndoPreview): boolean =>
 export const mayHaveConflicts = (preview: UndoPreview): boolean =>
   !isComplete(preview) || preview.items.some(({ reason }) => CONFLICT_REASONS.includes(reason));
 
-/** Returns what the user would accept with `acceptsAcl`, if anything. */
+/** Returns what the user would accept with `UNDO_ACL_HAZARDS`, if anything. */
 export function findAclConsent(
   preview: UndoPreview,
 ): 'acceptAcl' | 'acceptSubstituteAcl' | 'acceptBothAcls' | undefined {

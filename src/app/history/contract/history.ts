@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot';
+import { HAZARD_KINDS, type HazardKind } from '#core/model/hazards.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import { defineCommand } from '../../shared/contract/define.ts';
 import { CountSchema, FailureSchema, KeyedMessageSchema, NodePathSchema } from '../../shared/contract/shapes.ts';
@@ -154,9 +155,9 @@ export const UndoPreview = v.object({
   total: CountSchema,
   /** The parents that no longer exist, and that the undo creates without data. `acl` is inferred, and for display. */
   parents: v.optional(v.array(v.object({ path: NodePathSchema, acl: v.string() }))),
-  /** The number of deleted znodes whose ACL was hidden. With `acceptsAcl`, they get a substitute. */
+  /** The number of deleted znodes whose ACL was hidden. They get a substitute if `substituteAcl` is accepted. */
   hiddenAcls: v.optional(CountSchema),
-  /** Names the ClickHouse tables whose versions would be unequal, so that the request needs `acceptsTableVersions`. */
+  /** Names the ClickHouse tables whose versions would be unequal, which is the hazard `unequalTableVersions`. */
   unequalTables: v.optional(v.string()),
   /** Set if the operation was one transaction, but its undo cannot be. */
   isStepwise: v.optional(v.literal(true)),
@@ -181,6 +182,9 @@ export const hasSkippedEntries = ({ items }: UndoPreview): boolean => items.some
 export const hasExposedValues = ({ items }: UndoPreview): boolean =>
   items.some(({ reason }) => reason === 'exposesValue');
 
+/** The hazards of an undo that one answer or checkbox accepts together, as `--accept-acl` does. */
+export const UNDO_ACL_HAZARDS: readonly HazardKind[] = ['exposesValue', 'substituteAcl'];
+
 /** Whether the undo does nothing that `UndoRequest.isStrict` forbids. */
 export const isStrictUndo = ({ parents, isStepwise }: UndoPreview): boolean => (parents ?? isStepwise) === undefined;
 
@@ -195,9 +199,8 @@ const UndoRequestSchema = v.object({
   confirmTarget: v.optional(v.boolean()),
   /** Whether the user accepts that only a part of an atomic operation is undone. */
   allowsPartial: v.optional(v.boolean()),
-  /** Whether the user accepts that a private value gets more readers, or that a hidden ACL gets a substitute. */
-  acceptsAcl: v.optional(v.boolean()),
-  acceptsTableVersions: v.optional(v.boolean()),
+  /** The hazards that the user has accepted. The default is none. */
+  accepts: v.optional(v.array(v.picklist(HAZARD_KINDS))),
   /** True restores all counters without a limit, and false none. */
   keepCounters: v.optional(v.boolean()),
   /** Forbids creating missing parents and undoing a transaction in steps, because no preview has announced either. */

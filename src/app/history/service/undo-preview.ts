@@ -3,6 +3,8 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { completeIdentities } from '#core/client/explain-denial.ts';
+import type { TransferJobDeps } from '#core/transfer/api.ts';
+import { HazardGate } from '#core/transfer/hazard-gate.ts';
 import { toZnodeDetails } from '../../shared/service/znodes/full-node.ts';
 import { isAtomicOperation, type UndoPreview, type UndoRequest } from '../contract/history.ts';
 import { findOnlyCopy } from './only-copies.ts';
@@ -12,7 +14,7 @@ import { measureRequiredSteps } from './required-steps.ts';
 import { needsSubstituteAcl } from './substitute-acls.ts';
 import { predictDenials } from './undo-denials.ts';
 import { isUncounted, type UndoDecisionInput } from './undo-rules.ts';
-import { createPredictionInput, loadUndo, type UndoOptions } from './undo-setup.ts';
+import { createPredictionInput, loadUndo, toUndoJobOptions, type UndoOptions } from './undo-setup.ts';
 import { findUnequalTables, formatTablePaths } from './undo-table-versions.ts';
 import { toMultiOps } from './undo-transaction.ts';
 import { formatAcl } from '#core/model/acl.ts';
@@ -58,15 +60,15 @@ function toItems(steps: readonly UndoStep[]): UndoPreview['items'] {
 /**
  * Checks the first entries of an undo against the current znodes. The undo repeats these checks when it runs.
  *
- * @throws UsageError UnknownOperation or FileFailed, a transient error, or CancelledError.
+ * @throws UsageError UnknownOperation or FileFailed, HazardRefusal, a transient error, or CancelledError.
  */
 export async function previewUndo(
   { journal, client, tools, identities, juteMaxBuffer, moves, earlierSide }: UndoPreviewDeps,
-  { operationId, indexes, conflicts, acceptsAcl }: Omit<UndoRequest, 'connectionId'>,
+  { operationId, indexes, conflicts, accepts }: Omit<UndoRequest, 'connectionId'>,
   signal: CancelSignal,
 ): Promise<UndoPreview> {
   const selected = indexes && new Set(indexes);
-  const undo = await loadUndo({ journal, operationId, indexes: selected, conflicts, acceptsAcl, moves });
+  const undo = await loadUndo({ journal, operationId, indexes: selected, conflicts, accepts, moves });
   const { operation, plan, isPending } = undo;
   const checked = await plan.load(isPending, isAtomicOperation(operation) ? Infinity : MAX_PREVIEW_ENTRIES);
 
@@ -76,7 +78,9 @@ export async function previewUndo(
   const onlyCopy = await findOnlyCopy(undo, check, client.bulk);
 
   const readIdentities = () => completeIdentities({ client, identities: { own: identities, reported: null }, signal });
-  const input = await createPredictionInput(undo, { tools, identities, readIdentities }, onlyCopy !== null);
+  // A gate needs a job's dependencies only in order to ask the user.
+  const hazards = new HazardGate(toUndoJobOptions(undo.options), {} as TransferJobDeps);
+  const input = await createPredictionInput(undo, { tools, identities, hazards, readIdentities }, onlyCopy !== null);
   const { temporaryAcls } = input;
   const { steps: allSteps, parents } = await new UndoPredictor(input).predict(client.bulk, checked, signal);
   const steps = allSteps.filter(({ entry, outcome }) => !isUncounted(entry, outcome));

@@ -11,6 +11,7 @@ import { isInSubtree, getZnodeName } from '#core/model/znode-path.ts';
 import type { ZnodeBeforeImage, TransferZnodeAction } from '#core/transfer/api.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import { hashNodeData } from '#core/transfer/hashes.ts';
+import type { HazardGate } from '#core/transfer/hazard-gate.ts';
 import { areBothParentsWithoutData, isSameNodeData, type NodeDifference } from '#core/transfer/record.ts';
 import { getEffectivePermissions } from '#core/model/acl-rights.ts';
 import { aclExposesData, wouldExposeValue } from '#core/transfer/write/acl-rules.ts';
@@ -52,8 +53,8 @@ export interface UndoDecisionInput {
   readonly conflicts: 'leave' | 'overwrite';
   /** Whether data and children are still being restored. Some ACL changes must wait until that is done. */
   readonly contentPending: boolean;
-  /** Whether the user accepts that a private value gets more readers. */
-  readonly acceptsAcl?: boolean | undefined;
+  /** An entry may be decided several times, so it may raise its hazard repeatedly. */
+  readonly hazards: Pick<HazardGate, 'accepts' | 'raise'>;
   /** The operation that is being undone. */
   readonly operationId?: string;
   /** The paths whose old ACL this undo is still going to restore. */
@@ -126,6 +127,7 @@ const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null }
  * Decides how to undo one journal entry.
  *
  * @param current Null if the znode does not exist.
+ * @throws HazardRefusal if the entry has a hazard that stops the undo.
  */
 export function decideUndo(
   rules: UndoDecisionInput,
@@ -258,8 +260,9 @@ function decideData(rules: UndoDecisionInput, entry: JournalEntry, current: Curr
       ? current.identity === 'same' && stat.version === entry.stat.version + 1
       : current.identity !== 'other' && entry.after === hashNodeData(rules.tools, data);
   if (!isOwnWrite && rules.conflicts === 'leave') return createUndoSkippedOutcome('changed');
-  if (rules.acceptsAcl === true || !wouldExposeValue(entry, acl)) return 'write';
-  if (rules.pendingAcls?.has(entry.path) !== true) return createUndoSkippedOutcome('exposesValue');
+  if (!wouldExposeValue(entry, acl) || rules.hazards.accepts('exposesValue')) return 'write';
+  if (rules.pendingAcls?.has(entry.path) !== true)
+    return rules.hazards.raise('exposesValue', entry.path) ? 'write' : createUndoSkippedOutcome('exposesValue');
   // The data waits for its ACL, unless that ACL would block the write or expose the current value.
   const original = entry.acl ?? [];
   const { read, write } = getEffectivePermissions(original, { own: rules.identities, reported: null });
@@ -279,7 +282,7 @@ function decideAcl(rules: UndoDecisionInput, entry: JournalEntry, current: Curre
   if (!isOwnWrite && rules.conflicts === 'leave') return createUndoSkippedOutcome('changed');
   const hasLaterValue = current.hasLaterValue === true || rules.laterValues?.has(entry.path) === true;
   const keepsLaterValue = hasLaterValue && stat.dataLength > 0;
-  if (keepsLaterValue && rules.acceptsAcl !== true && aclExposesData(original, acl))
+  if (keepsLaterValue && aclExposesData(original, acl) && !rules.hazards.raise('exposesValue', entry.path))
     return createUndoSkippedOutcome('exposesValue');
   // Restore a stricter ACL before the data, and a more permissive ACL after the data. This way, neither the current nor
   // the restored data is ever exposed by the more permissive ACL.

@@ -3,6 +3,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { CancelledError, UsageError, ZooError } from '#core/model/errors.ts';
+import { HazardRefusal } from '#core/model/hazard-refusal.ts';
 import { toRelativePath } from '#core/model/relative-path.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import type { JobNodeResult, JobProgress, JobResult } from '#core/transfer/api.ts';
@@ -16,7 +17,7 @@ import type { UndoPredictionInput } from './predict-undo.ts';
 import { measureRequiredSteps } from './required-steps.ts';
 import type { UndoPlan } from './undo-plan.ts';
 import type { UndoOutcome } from './undo-rules.ts';
-import { createPredictionInput, loadUndo, type PlannedUndo, type UndoOptions } from './undo-setup.ts';
+import { createPredictionInput, loadUndo, toUndoJobOptions, type PlannedUndo, type UndoOptions } from './undo-setup.ts';
 import { findUnequalTables, formatTablePaths } from './undo-table-versions.ts';
 
 export interface UndoRunRequest extends UndoOptions {
@@ -24,8 +25,6 @@ export interface UndoRunRequest extends UndoOptions {
   readonly path: string;
   /** See `CopyOptions.keepCounters`. */
   readonly keepCounters?: boolean | undefined;
-  /** Whether the user accepts the hazard `unequalTableVersions`. */
-  readonly acceptsTableVersions?: boolean | undefined;
   readonly source: JobSessionProvider;
 }
 
@@ -48,7 +47,6 @@ export interface UndoDetailsListener {
   onUnequalTables?(paths: string): void;
 }
 
-const JOB_OPTIONS = { dryRun: false, ephemerals: false, acl: true, nodesPerSecondMax: null };
 const EMPTY_PARENT = { action: 'create', reason: 'emptyParent', message: null } as const;
 
 export abstract class UndoRun<Request extends UndoRunRequest> extends ControllableJob {
@@ -57,7 +55,7 @@ export abstract class UndoRun<Request extends UndoRunRequest> extends Controllab
   readonly #observer: UndoDetailsListener | undefined;
 
   constructor(request: Request, { observer, ...deps }: UndoJobDeps) {
-    super(new TransferJobRun('', JOB_OPTIONS, { ...deps, log: null, before: null }, false));
+    super(new TransferJobRun('', toUndoJobOptions(request), { ...deps, log: null, before: null }, false));
     this.request = request;
     this.#observer = observer;
     this.endpoint = this.jobRun.endpoint({ kind: 'live', source: request.source, path: request.path });
@@ -126,7 +124,12 @@ export abstract class UndoRun<Request extends UndoRunRequest> extends Controllab
     if (onlyCopy !== null) this.#observer?.onOnlyCopy?.(onlyCopy);
 
     const { identities } = this.request.source;
-    const session = { tools, identities, readIdentities: () => endpoint.readIdentities() };
+    const session = {
+      tools,
+      identities,
+      hazards: this.jobRun.hazards,
+      readIdentities: () => endpoint.readIdentities(),
+    };
     const input = await createPredictionInput(undo, session, onlyCopy !== null);
     await this.#checkTables(undo, input);
     return input;
@@ -138,8 +141,14 @@ export abstract class UndoRun<Request extends UndoRunRequest> extends Controllab
 
     const paths = await endpoint.read((bulk) => findUnequalTables(undo, input, bulk, endpoint.signal));
     if (paths.length === 0) return;
-    if (this.request.acceptsTableVersions !== true)
-      throw new UsageError('NotConfirmed', jobMessages.undoTableVersions({ paths: formatTablePaths(paths) }));
+
+    try {
+      for (const path of paths) input.hazards.raise('unequalTableVersions', path);
+    } catch (error) {
+      if (!(error instanceof HazardRefusal)) throw error;
+      // The gate's text is about an overwrite, and its advice does not apply to an undo.
+      throw new UsageError(error.code, jobMessages.undoTableVersions({ paths: formatTablePaths(paths) }));
+    }
     this.#observer?.onUnequalTables?.(formatTablePaths(paths));
   }
 

@@ -1,6 +1,8 @@
 /** Prepares an undo. The job, its dry run and the preview all start here, so that they decide alike. */
 
 import type { SessionIdentities } from '#core/model/acl-rights.ts';
+import type { HazardKind } from '#core/model/hazards.ts';
+import type { JobOptions } from '#core/transfer/api.ts';
 import type { HistoryOperation } from '../contract/history.ts';
 import { findCommonRootOfOperation } from '../core/changes.ts';
 import type { UndoJournal } from './journal.ts';
@@ -13,11 +15,13 @@ import { TemporaryUndoAcls } from './undo-acls.ts';
 import { planUndo, type UndoPlan } from './undo-plan.ts';
 import type { UndoDecisionInput } from './undo-rules.ts';
 
-export interface UndoOptions extends Pick<UndoDecisionInput, 'conflicts' | 'acceptsAcl'> {
+export interface UndoOptions extends Pick<UndoDecisionInput, 'conflicts'> {
   readonly journal: UndoJournal;
   readonly operationId: string;
   /** The indexes of the entries to undo, or null for all entries. */
   readonly indexes: ReadonlySet<number> | null;
+  /** The hazards that the user has accepted. The default is none. */
+  readonly accepts?: readonly HazardKind[] | undefined;
   readonly moves?: MoveLookup | undefined;
   /** The side of the same change that the same undo reverts before this one, as it was until then. */
   readonly earlierSide?: HistoryOperation | undefined;
@@ -32,9 +36,14 @@ export interface PlannedUndo {
   readonly isPending: (index: number) => boolean;
 }
 
-export interface UndoSession extends Pick<UndoDecisionInput, 'tools' | 'identities'> {
+export interface UndoSession extends Pick<UndoDecisionInput, 'tools' | 'identities' | 'hazards'> {
   /** It is called only if an ACL makes it necessary. */
   readIdentities(): Promise<SessionIdentities>;
+}
+
+/** `dryRun` is never set, because a prediction must skip and refuse exactly what the undo would. */
+export function toUndoJobOptions({ accepts = [] }: UndoOptions): JobOptions {
+  return { dryRun: false, ephemerals: false, acl: true, nodesPerSecondMax: null, accepts };
 }
 
 /** @throws UsageError UnknownOperation, FileFailed or BadExport. */
@@ -49,22 +58,25 @@ export async function loadUndo(options: UndoOptions): Promise<PlannedUndo> {
 }
 
 export async function createPredictionInput(
-  { options: { journal, conflicts, acceptsAcl }, operation, plan }: PlannedUndo,
+  { options: { journal, conflicts }, operation, plan }: PlannedUndo,
   session: UndoSession,
   hasOnlyCopies: boolean,
 ): Promise<UndoPredictionInput> {
-  const { tools, identities } = session;
+  const { tools, identities, hazards } = session;
   const hasEarlierUndo = async () =>
     (await journal.operations()).some(({ undoes }) => undoes === operation.operationId);
   const { operationId } = operation;
+  const { hiddenAclPath } = plan.summary;
+  const substitutesAcls = hiddenAclPath !== null && hazards.raise('substituteAcl', hiddenAclPath);
+
   return {
     tools,
     identities,
     conflicts,
-    acceptsAcl,
+    hazards,
     contentPending: false,
     operationId,
-    substituteLogin: acceptsAcl === true ? await session.readIdentities() : null,
+    substituteLogin: substitutesAcls ? await session.readIdentities() : null,
     hasOnlyCopies,
     isParent: (path) => plan.summary.isParent(path),
     findRecreations: createRecreationFinder(journal, operation, findCommonRootOfOperation(operation)),

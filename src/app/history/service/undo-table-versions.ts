@@ -21,6 +21,7 @@ import type { PlannedUndo } from './undo-setup.ts';
 type Overwrites = ReadonlyMap<string, Uint8Array | null>;
 
 const MAX_NAMED_TABLES = 3;
+const ACCEPTS_ALL = { accepts: () => true, raise: () => true };
 
 export const formatTablePaths = (paths: readonly string[]): string =>
   formatWarningPaths({ count: paths.length, paths: paths.slice(0, MAX_NAMED_TABLES) });
@@ -58,7 +59,7 @@ async function listOverwrites(
       const current = await readCurrentZnode(bulk, entry, input, signal);
       if (current === null || isSameNodeData(current.image.data, entry.data)) return;
       // A private value may only wait for its ACL.
-      const decision = decideUndo({ ...input, acceptsAcl: true }, entry, current);
+      const decision = decideUndo({ ...input, hazards: ACCEPTS_ALL }, entry, current);
       if (typeof decision === 'string') overwrites.set(entry.path, entry.data);
     });
   }

@@ -18,6 +18,16 @@ export function listPartialArchiveNotices({ archive, job }: HistoryOperation, na
   return job === 'move' ? [notice, recovery] : [notice];
 }
 
+/** Says what the undo would do with the znodes that its plan has skipped for `UNDO_ACL_HAZARDS`. */
+export function listAclWarnings({ progress }: JobResult): string[] {
+  const { exposesValue, aclMasked } = progress.leftOut;
+  return [
+    exposesValue !== undefined && `the undo gives the private value of ${formatNodeCount(exposesValue)} more readers`,
+    aclMasked !== undefined &&
+      `the undo replaces the hidden ACL of ${formatNodeCount(aclMasked)}, which may lock out its users`,
+  ].filter((text) => text !== false);
+}
+
 /** @param reasons The reasons of all results. */
 export function listAdvice({ counters, progress }: JobResult, reasons: ReadonlySet<string | null>): string[] {
   const { exposesValue, aclMasked } = progress.leftOut;

@@ -2,6 +2,7 @@
 
 import type { ConnectOptions } from '#app/history/contract/history.ts';
 import type { AuthArgument } from '#app/shared/cli/arguments.ts';
+import type { AcceptingOption } from '#core/model/hazards.ts';
 
 export type UndoFlags = Readonly<
   Partial<
@@ -31,4 +32,11 @@ export interface ParsedUndoCommand extends UndoFlags {
   readonly timeout?: number;
   /** In bytes. It replaces the limit of the original command. */
   readonly juteMaxbuffer?: number;
+}
+
+export function listAcceptingOptions({ acceptAcl, acceptTableVersion }: UndoFlags): AcceptingOption[] {
+  const options: AcceptingOption[] = [];
+  if (acceptAcl === true) options.push('--accept-acl');
+  if (acceptTableVersion === true) options.push('--accept-table-version');
+  return options;
 }

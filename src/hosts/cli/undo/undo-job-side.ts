@@ -1,6 +1,6 @@
 /** Undoes one side of a command's job: it asks at a terminal, runs the undo or its dry run, and reports the result. */
 
-import { getUndoId, type HistoryOperation } from '#app/history/contract/history.ts';
+import { getUndoId, UNDO_ACL_HAZARDS, type HistoryOperation } from '#app/history/contract/history.ts';
 import type { UndoJournal } from '#app/history/service/journal.ts';
 import type { MoveLookup } from '#app/history/service/move-route.ts';
 import { createUndoDryRun } from '#app/history/service/undo-dry-run.ts';
@@ -16,6 +16,7 @@ import { toJournaledJob, type JournaledJob } from '#app/writes/service/journaled
 import { hazardMessages } from '#core/messages/hazards.ts';
 import { escapeForDisplay, toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { listAcceptedHazards, type HazardKind } from '#core/model/hazards.ts';
 import type { JobNodeResult, JobResult } from '#core/transfer/api.ts';
 import { DeletedZnodeList } from '#features/transfer/cli/deleted-znodes.ts';
 import { EXIT_TRANSFER_INCOMPLETE, getTransferExitCode } from '#features/transfer/cli/exit-code.ts';
@@ -29,10 +30,10 @@ import { createTransferProgressLine } from '#features/transfer/cli/progress.ts';
 import { createTextTransferReport, formatTransferItem } from '#features/transfer/cli/text-report.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
-import { listAdvice, listPartialArchiveNotices } from './job-advice.ts';
+import { listAclWarnings, listAdvice, listPartialArchiveNotices } from './job-advice.ts';
 import { UndoJobResults } from './job-results.ts';
 import type { SideConnection, SideConnections } from './side-connections.ts';
-import type { ParsedUndoCommand } from './parsed-command.ts';
+import { listAcceptingOptions, type ParsedUndoCommand } from './parsed-command.ts';
 
 const MAX_EXAMPLES = 10;
 /** These end an undo before its first write. */
@@ -60,9 +61,7 @@ export interface JobUndo {
 
 interface Pass {
   readonly dryRun: boolean;
-  readonly acceptsAcl: boolean;
-  /** Set for the plan before a question, which names the tables instead of refusing them. */
-  readonly precedesQuestion?: true;
+  readonly accepts: readonly HazardKind[];
   readonly onItems: (items: readonly JobNodeResult[]) => void;
   readonly onProgress?: UndoJobDeps['onProgress'] | undefined;
 }
@@ -123,16 +122,12 @@ export class SideUndo {
       report.items(dryRun ? items : items.filter(({ action }) => action !== 'same'));
     };
 
-    const consent = hooks.terminal.isTty && !yes && !dryRun ? await this.#confirm() : command.acceptAcl === true;
-    const ended =
-      typeof consent === 'boolean'
-        ? await this.#runPass({
-            dryRun,
-            acceptsAcl: consent,
-            onItems,
-            onProgress: (progress) => jsonReport?.progress(progress),
-          })
-        : consent;
+    const byOptions = listAcceptedHazards(listAcceptingOptions(command));
+    const consent = hooks.terminal.isTty && !yes && !dryRun ? await this.#confirm(byOptions) : byOptions;
+    const onProgress: Pass['onProgress'] = (progress) => jsonReport?.progress(progress);
+    const ended = Array.isArray(consent)
+      ? await this.#runPass({ dryRun, accepts: consent, onItems, onProgress })
+      : consent;
     if (ended.result === null) return ended.interrupted ?? EXIT_USAGE;
 
     const { sides } = this.#connection;
@@ -165,47 +160,57 @@ export class SideUndo {
   /**
    * Plans the undo, and asks if it would write.
    *
-   * @returns Whether the user accepts the named ACLs, or the plan if that has ended early.
+   * @param byOptions The hazards that the command's options accept.
+   * @returns All accepted hazards, or the plan if that has ended early.
    */
-  async #confirm(): Promise<boolean | EndedPass> {
-    const { command, deps, hooks, name } = this.#undo;
+  async #confirm(byOptions: HazardKind[]): Promise<HazardKind[] | EndedPass> {
+    const { deps } = this.#undo;
     const examples: string[] = [];
     const onItems = (items: readonly JobNodeResult[]): void => {
       for (const item of items)
         if ((item.action === 'leave' || item.action === 'fail') && examples.length < MAX_EXAMPLES)
           examples.push(formatTransferItem(item, this.#task, true) ?? '');
     };
-    const plan = (acceptsAcl: boolean) => this.#runPass({ dryRun: true, precedesQuestion: true, acceptsAcl, onItems });
+    const accepts = [...byOptions];
+    // The question names the tables, so they must not refuse its plan.
+    const plan = () => this.#runPass({ dryRun: true, accepts: [...accepts, 'unequalTableVersions'], onItems });
 
-    let planned = await plan(command.acceptAcl === true);
-    const { exposesValue = 0, aclMasked = 0 } = planned.result?.progress.leftOut ?? {};
-    const acceptsAcl = command.acceptAcl === true || exposesValue + aclMasked > 0;
-    if (exposesValue + aclMasked > 0 && planned.result?.state === 'done') {
+    let planned = await plan();
+    const aclWarnings = planned.result?.state === 'done' ? listAclWarnings(planned.result) : [];
+    if (aclWarnings.length > 0) {
       for (const line of examples.splice(0)) deps.stderr(`  ${line}\n`);
-      if (exposesValue > 0)
-        deps.stderr(
-          `zooscope: warning: the undo gives the private value of ${formatNodeCount(exposesValue)} more readers\n`,
-        );
-      if (aclMasked > 0)
-        deps.stderr(
-          `zooscope: warning: the undo replaces the hidden ACL of ${formatNodeCount(aclMasked)}, which may lock out its users\n`,
-        );
-      planned = await plan(true);
+      for (const text of aclWarnings) deps.stderr(`zooscope: warning: ${text}\n`);
+      accepts.push(...UNDO_ACL_HAZARDS);
+      planned = await plan();
     }
     if (planned.result?.state !== 'done') return planned;
 
     const { counts } = planned.result.progress;
-    if (counts.create + counts.change + counts.remove === 0) return command.acceptAcl === true;
+    if (counts.create + counts.change + counts.remove === 0) return byOptions;
+
+    this.#warnAboutZnodes(planned.result, examples);
+    this.#warnAboutTables(planned);
+    if (this.#hasNamedTables) accepts.push('unequalTableVersions');
+    await this.#ask(planned.result);
+    return accepts;
+  }
+
+  #warnAboutZnodes({ progress: { counts }, createdParents = [] }: JobResult, examples: readonly string[]): void {
+    const { deps } = this.#undo;
     if (counts.leave + counts.fail > 0)
       deps.stderr(`zooscope: warning: ${formatNodeCount(counts.leave + counts.fail)} cannot be restored:\n`);
     for (const line of examples) if (line !== '') deps.stderr(`  ${line}\n`);
-    for (const path of planned.result.createdParents ?? [])
+    for (const path of createdParents)
       deps.stderr(`zooscope: warning: the undo creates the missing parent ${escapeForDisplay(path)} without data\n`);
+  }
 
-    this.#warnAboutTables(planned);
+  /** @throws UsageError NotConfirmed if the user declines. */
+  async #ask({ progress: { counts } }: JobResult): Promise<void> {
+    const { hooks, name } = this.#undo;
     const place = `${this.#connection.connect} ${escapeForDisplay(this.#operation.path)}`;
     const writes = `${formatNodeCount(counts.create + counts.change)} to restore, ${counts.remove} to delete`;
-    if (await askYesOrNo(hooks.terminal, `Undo the ${name} in ${place} (${writes})?`)) return acceptsAcl;
+    if (await askYesOrNo(hooks.terminal, `Undo the ${name} in ${place} (${writes})?`)) return;
+
     const unchanged = this.#earlierSide === undefined ? 'nothing' : 'nothing more';
     throw new UsageError('NotConfirmed', `the undo was not confirmed, so ${unchanged} was changed`);
   }
@@ -258,17 +263,13 @@ export class SideUndo {
     };
   }
 
-  async #createJob(
-    { dryRun, acceptsAcl, precedesQuestion }: Pass,
-    listeners: Omit<UndoJobDeps, 'clock' | 'tools'>,
-  ): Promise<JournaledJob> {
+  async #createJob({ dryRun, accepts }: Pass, listeners: Omit<UndoJobDeps, 'clock' | 'tools'>): Promise<JournaledJob> {
     const { command, journal, writer, jobId } = this.#undo;
     const { operationId, path, ensemble, profileId, target } = this.#operation;
     const request = {
       indexes: null,
       conflicts: command.overwrite === true ? 'overwrite' : 'leave',
-      acceptsAcl,
-      acceptsTableVersions: precedesQuestion ?? command.acceptTableVersion ?? this.#hasNamedTables,
+      accepts,
       keepCounters: command.keepCounters,
       source: this.#connection.source,
       moves: this.#createMoveLookup(),

@@ -18,7 +18,7 @@ import type { ParsedConsoleCommand } from '#features/console/cli/command.ts';
 import { createJsonFileStore } from '#platform/files/json-file-store.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { resolveRecordedConnection } from './login-options.ts';
-import type { ParsedUndoCommand } from './parsed-command.ts';
+import { listAcceptingOptions, type ParsedUndoCommand } from './parsed-command.ts';
 
 export async function undoJournalChange(
   sides: HistoryChange,
@@ -122,8 +122,6 @@ function toConsoleCommand(
     '--partial': command.partial,
     '--patch': command.patch,
     '--confirm-target': command.confirmTarget,
-    '--accept-acl': command.acceptAcl,
-    '--accept-table-version': command.acceptTableVersion,
     '--keep-counters': command.keepCounters === true,
     '--no-keep-counters': command.keepCounters === false,
   }).flatMap(([flag, isSet]) => (isSet === true ? flag : []));
@@ -137,7 +135,7 @@ function toConsoleCommand(
       json,
       juteMaxBuffer: command.juteMaxbuffer,
     },
-    words: ['undo', ...flags, getUndoId(side)],
+    words: ['undo', ...flags, ...listAcceptingOptions(command), getUndoId(side)],
     texts: [],
     file: null,
     readOnly: false,

@@ -6,6 +6,7 @@
 import type { HistoryOperation, UndoPreview } from '#app/history/contract/history.ts';
 import { onCancel } from '#core/base/signal.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
+import type { HazardKind } from '#core/model/hazards.ts';
 import { findCommonAncestor } from '#core/model/znode-path.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import type { JobNodeResult } from '#core/transfer/api.ts';
@@ -17,6 +18,7 @@ import {
   isAtomicOperation,
   isSkippedItem,
   isStrictUndo,
+  UNDO_ACL_HAZARDS,
 } from '#app/history/contract/history.ts';
 import { UNKNOWN_SEQUENCE_SUFFIX } from '#app/history/service/read-before-image.ts';
 import { findCommonRootOfOperation } from '#app/history/core/changes.ts';
@@ -35,6 +37,7 @@ import {
   toLiveSubtreeRef,
 } from '../writing/subtree-jobs.ts';
 import { addCounterFlagHint, COUNTER_FLAGS, parseKeepCounters } from '../writing/counter-flags.ts';
+import { listFlagAcceptances } from '../writing/hazard-flags.ts';
 import { toConsoleWriteSession } from '../writing/undo-stack.ts';
 import { createTargetError, describeOwnSide, findOperationsToUndo, listChanges } from '../writing/undo-list.ts';
 import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
@@ -56,17 +59,14 @@ interface SelectedUndo {
 interface AnnouncedUndo {
   /** Null if the undo needs no preview. */
   readonly preview: UndoPreview | null;
-  /** Whether the undo may expose private values. The user has then passed the option, or must be asked. */
-  readonly acceptsAcl: boolean;
-  /** Whether the user must be asked about that. */
-  readonly isExposing?: boolean;
+  /** The hazards that the warnings have named, and that the user accepts by confirming the undo. */
+  readonly asked: readonly HazardKind[];
 }
 
 interface UndoConsent {
   readonly allowsPartial: boolean;
   readonly isStrict: boolean;
-  readonly acceptsAcl: boolean;
-  readonly acceptsTableVersions: boolean;
+  readonly accepts: readonly HazardKind[];
   readonly keepCounters: boolean | undefined;
 }
 
@@ -99,36 +99,46 @@ async function announceUndo(
   operation: HistoryOperation | null,
   undoSide: UndoSideDeps,
 ): Promise<AnnouncedUndo> {
-  const acceptsAcl = call.args.isEnabled('--accept-acl');
-  if (operation === null) return { preview: null, acceptsAcl };
-
   const { yes, dryRun } = call.scope.flags;
   const asks = call.output.canAsk && !yes && !dryRun;
-  const mayWarn = isAtomicOperation(operation) || ['delete', 'transfer', 'undo'].includes(operation.kind);
-  if (!mayWarn && !dryRun && !(asks && operation.kind === 'setData')) return { preview: null, acceptsAcl };
+  if (operation === null || !(dryRun || needsPreview(operation, asks))) return { preview: null, asked: [] };
 
   const { previewUndo } = await call.host.loadUndoEngine();
   const { journal, tools } = call.host;
   const { identities, juteMaxBuffer } = toLiveSubtreeRef(call, operation.path).source;
   const request = { operationId: operation.operationId, indexes: null, conflicts: getConflictChoice(call) };
   const deps = { journal, tools, identities, juteMaxBuffer, client: call.session.client, ...undoSide };
-  let preview = await previewUndo(deps, { ...request, acceptsAcl }, call.signal);
+  const accepts = listFlagAcceptances(call);
+  const asked: HazardKind[] = [];
+  let preview = await previewUndo(deps, { ...request, accepts }, call.signal);
 
-  // The answer must not cover znodes that the preview has not checked.
-  const isExposing =
-    asks && (hasExposedValues(preview) || preview.hiddenAcls !== undefined) && preview.items.length === preview.total;
-  if (isExposing) {
-    for (const { path, reason } of preview.items) if (reason === 'exposesValue') call.warn('undoWillExpose', { path });
-    if (preview.hiddenAcls !== undefined) call.warn('undoWillSubstituteAcl', { nodes: preview.hiddenAcls });
-    preview = await previewUndo(deps, { ...request, acceptsAcl: true }, call.signal);
+  if (asks && warnAboutAcls(call, preview)) {
+    asked.push(...UNDO_ACL_HAZARDS);
+    preview = await previewUndo(deps, { ...request, accepts: [...accepts, ...asked] }, call.signal);
   }
+  if (asks && preview.unequalTables !== undefined) asked.push('unequalTableVersions');
 
   for (const parent of preview.parents ?? []) call.warn('undoWillCreateParent', parent);
   if (preview.unequalTables !== undefined) call.warn('undoUnequalTables', { paths: preview.unequalTables });
   if (preview.isStepwise) call.warn('undoStepwise', {});
   if (preview.denials !== undefined) call.warn('undoWillBeDenied', {});
   printDenials(call, preview.denials);
-  return { preview, acceptsAcl: acceptsAcl || isExposing, isExposing };
+  return { preview, asked };
+}
+
+function needsPreview(operation: HistoryOperation, asks: boolean): boolean {
+  const mayWarn = isAtomicOperation(operation) || ['delete', 'transfer', 'undo'].includes(operation.kind);
+  return mayWarn || (asks && operation.kind === 'setData');
+}
+
+/** Returns whether it has named any of `UNDO_ACL_HAZARDS`. */
+function warnAboutAcls(call: CommandInvocation, preview: UndoPreview): boolean {
+  // The answer must not cover znodes that the preview has not checked.
+  if (preview.items.length !== preview.total) return false;
+
+  for (const { path, reason } of preview.items) if (reason === 'exposesValue') call.warn('undoWillExpose', { path });
+  if (preview.hiddenAcls !== undefined) call.warn('undoWillSubstituteAcl', { nodes: preview.hiddenAcls });
+  return hasExposedValues(preview) || preview.hiddenAcls !== undefined;
 }
 
 /**
@@ -261,7 +271,7 @@ async function checkTarget(call: CommandInvocation, { target }: HistoryOperation
 async function printUndoPatch(
   call: CommandInvocation,
   operation: HistoryOperation,
-  { acceptsAcl }: AnnouncedUndo,
+  { asked }: AnnouncedUndo,
   { moves, earlierSide }: UndoSideDeps,
 ): Promise<void> {
   const { journal, clock, tools } = call.host;
@@ -272,11 +282,11 @@ async function printUndoPatch(
     path,
     moves,
     earlierSide,
-    acceptsAcl,
     indexes: null,
     conflicts: getConflictChoice(call),
     keepCounters: parseKeepCounters(call),
-    acceptsTableVersions: true,
+    // The preview has named the tables, and only the undo itself is refused for them.
+    accepts: [...listFlagAcceptances(call), ...asked, 'unequalTableVersions' as const],
     source: toLiveSubtreeRef(call, path).source,
     compareValues: await loadComparer(call, []),
   };
@@ -315,10 +325,10 @@ function failIncompleteDryRun(call: CommandInvocation, operation: HistoryOperati
 async function confirmUndo(
   call: CommandInvocation,
   { command, operation, nodes }: SelectedUndo,
-  { preview, acceptsAcl, isExposing }: AnnouncedUndo,
+  { preview, asked }: AnnouncedUndo,
 ): Promise<UndoConsent> {
   const isStrict = preview === null || isStrictUndo(preview);
-  const isRisky = nodes > 1 || !isStrict || isExposing === true || preview?.unequalTables !== undefined;
+  const isRisky = nodes > 1 || !isStrict || asked.length > 0;
   const replacedBytes = operation?.kind === 'delete' ? 0 : operation?.bytes;
   const wasAsked = await confirmWrite(call, {
     preview: () => printSkipped(call, preview),
@@ -331,9 +341,7 @@ async function confirmUndo(
   return {
     allowsPartial: hasSeenSkipped || call.args.isEnabled('--partial'),
     isStrict,
-    acceptsAcl,
-    acceptsTableVersions:
-      call.args.isEnabled('--accept-table-version') || (wasAsked && preview?.unequalTables !== undefined),
+    accepts: [...listFlagAcceptances(call), ...(wasAsked ? asked : [])],
     keepCounters: parseKeepCounters(call),
   };
 }

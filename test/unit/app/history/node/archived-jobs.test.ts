@@ -28,9 +28,10 @@ test.each([[['moveHalf', 'together']], [['moveHalf', 'together', 'undoes']]])(
 );
 
 test.each([
-  [false, 'leave', undefined],
-  [true, 'create', ['world:anyone:r', 'digest:me:hash:cdrwa']],
-] as const)('with acceptsAcl %s, the result for a hidden ACL is "%s"', async (acceptsAcl, action, acl) => {
+  [[], 'leave', undefined],
+  [['exposesValue'], 'leave', undefined],
+  [['substituteAcl'], 'create', ['world:anyone:r', 'digest:me:hash:cdrwa']],
+] as const)('with %j accepted, the result for a hidden ACL is "%s"', async (accepts, action, acl) => {
   const options = { ephemerals: false, acl: true, kinds: 'protocol', changes: 'delete' };
   const header = { format: 'zooscope-export', version: 2, source: 'zk1:2181', server: null, root: '/t', atMs: 0 };
   const stat = ['0x2', '0x2', 0, 0, 0, 0, 0, '0x0', 0, '0x2'];
@@ -49,6 +50,6 @@ test.each([
 
   const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
   const source = { ...ensemble.source(), identities: [{ scheme: 'digest', id: 'me:hash' }] };
-  const { end } = await undoArchivedJob(home, id, source, { acceptsAcl });
+  const { end } = await undoArchivedJob(home, id, source, { accepts });
   expect([end.progress.counts[action], ensemble.nodes.get('/t')?.acl.map(formatAcl)]).toEqual([1, acl]);
 });

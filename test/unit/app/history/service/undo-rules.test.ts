@@ -25,6 +25,8 @@ type Fields = Partial<Omit<JournalEntry, 'stat'> & Stat>;
 type Current = (Fields & Partial<Pick<CurrentZnodeAtUndoPath, 'identity' | 'recreations'>>) | null;
 type Case = [title: string, entry: Fields, current: Current, withLeave: string, withOverwrite: string];
 
+const ACCEPTS_ALL = { accepts: () => true, raise: () => true };
+const ACCEPTS_NONE = { accepts: () => false, raise: () => false };
 const OLD = Buffer.from('old');
 const OWN = Buffer.from('own');
 const FOREIGN = Buffer.from('foreign');
@@ -72,7 +74,14 @@ function createImage(given: Fields): JournalEntry {
 /** Returns the decisions for both ways of handling conflicts. */
 function decide(entry: Fields, current: Current, contentPending = false): string[] {
   return (['leave', 'overwrite'] as const).map((conflicts) => {
-    const rules: UndoDecisionInput = { tools, identities: [], conflicts, contentPending, operationId: 'own' };
+    const rules: UndoDecisionInput = {
+      tools,
+      identities: [],
+      conflicts,
+      contentPending,
+      operationId: 'own',
+      hazards: ACCEPTS_NONE,
+    };
     const znode = current && {
       image: createImage(current),
       identity: current.identity ?? 'same',
@@ -200,6 +209,7 @@ const RULES: UndoDecisionInput = {
   identities: [{ scheme: 'ip', id: '10.0.0.1' }],
   conflicts: 'overwrite',
   contentPending: true,
+  hazards: ACCEPTS_NONE,
 };
 
 test.each([
@@ -213,12 +223,12 @@ test.each([
   const current = { image: createImage({ data: OWN }), identity: 'same' } as const;
   expect(decideUndo({ ...rules, pendingAcls: new Set(['/a']) }, entry, current)).toBe(expected);
   expect(decideUndo(rules, entry, current)).toMatchObject({ reason: 'exposesValue' });
-  expect(decideUndo({ ...rules, acceptsAcl: true }, entry, current)).toBe('write');
+  expect(decideUndo({ ...rules, hazards: ACCEPTS_ALL }, entry, current)).toBe('write');
 });
 
 test.each<[string, Fields, Partial<UndoDecisionInput>, string]>([
   ['would expose the value of another client', {}, {}, 'exposesValue'],
-  ['is accepted', {}, { acceptsAcl: true }, 'write'],
+  ['is accepted', {}, { hazards: ACCEPTS_ALL }, 'write'],
   ['follows the old value', {}, { laterValues: new Set(['/b']) }, 'write'],
   ['has no value to expose', { data: Buffer.of() }, {}, 'write'],
   ['adds no reader', { acl: NO_ADMIN_ACL }, {}, 'write'],
@@ -285,7 +295,7 @@ test.each<[string, Fields]>([
   ['data', { action: 'setAcl', data: null }],
 ])('a vanished znode is not recreated from a record without its %s', (_part, fields) => {
   const entry = createImage(fields);
-  const rules: UndoDecisionInput = { tools, identities: [], conflicts: 'overwrite', contentPending: false };
+  const rules = { ...RULES, identities: [], contentPending: false };
   expect(decideUndo(rules, { ...entry, stat: { ...entry.stat, dataLength: OLD.length } }, null)).toMatchObject({
     reason: 'vanished',
   });
