@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
 import { connect, CreateMode } from '#hosts/library/client.ts';
-import { parseAclList } from '../../sim/undo/choices.ts';
+import { OPEN_ACL_TEXT, parseAclList } from '../../sim/undo/choices.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import {
   ANONYMOUS,
@@ -202,6 +202,44 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
       {},
     ]);
   });
+
+  test.each([
+    ['import', () => [...importFiles({ a: 'new' }), ...OVERWRITE]],
+    ['set', () => ['set', ...at('/a'), 'new']],
+  ])('lets the undo of %s expose a private value only after a confirmed question', async (_kind, getCommand) => {
+    await create({ a: 'old' }, PRIVATE);
+    const { undo } = await run(getCommand());
+    await world.superuser.setACL(`${world.root}/a`, parseAclList(OPEN_ACL_TEXT), -1);
+
+    expect([(await run([...undo, '--yes'])).code, await readValues()]).toEqual([1, { a: 'new' }]);
+    expect([(await runAtTerminal(undo, 'n')).out, await readValues()]).toEqual([
+      expect.stringMatching(/[Ww]arning: the undo .* private value/),
+      { a: 'new' },
+    ]);
+    await runAtTerminal(undo, 'y');
+    expect(await readValues()).toEqual({ a: 'old' });
+  });
+
+  test.each([
+    ['copy', () => ['copy', ...at('/a'), ...at('/b'), ...OVERWRITE]],
+    ['mirror', () => ['sh', world.address, '--yes', '-c', `mirror ${world.root}/a ${world.root}/b`]],
+  ])(
+    'lets the undo of a %s leave unequal table versions only after a confirmed question',
+    async (_kind, getCommand) => {
+      const version = 'replicas/ch1/metadata_version';
+      for (const path of ['', '/metadata', '/replicas', '/replicas/ch1', `/${version}`])
+        await create({ [`a${path}`]: '0', [`b${path}`]: '0' });
+      for (const path of ['metadata', version]) await set(`a/${path}`, '1');
+      await run(getCommand());
+      const undo = ['undo', /^\w{8}(?= )/m.exec((await run(['undo'])).out)?.[0] ?? ''];
+
+      expect((await run([...undo, '--yes'])).err).toContain('the undo would leave the version');
+      expect((await runAtTerminal(undo, 'n')).out).toContain('ClickHouse cannot alter');
+      expect(await readValues()).toMatchObject({ 'b/metadata': '1' });
+      await runAtTerminal(undo, 'y');
+      expect(await readValues()).toMatchObject({ 'b/metadata': '0' });
+    },
+  );
 
   test('undoes nothing while a saved connection leads to another ensemble', async () => {
     await create({ a: 'old', b: 'old', c: '', 'c/d': 'old' });
