@@ -47,8 +47,8 @@ export interface HazardRule {
   readonly ignoresQuiet?: true;
   /** Set if an undo may not be able to revert the write. */
   readonly limitsUndo?: true;
-  /** The warning that each znode of this hazard also gets, and that tells nothing more. */
-  readonly implies?: 'widerThanParent' | 'aclNotCopied';
+  /** The warning that each znode of this hazard also gets, and that tells nothing more. A review shows only that. */
+  readonly implies?: 'widerThanParent' | 'aclNotCopied' | 'exposesValue';
 }
 
 const INFORMS = { effect: 'informs' } as const;
@@ -60,7 +60,7 @@ const RULES = {
   possibleLockout: { effect: 'informs', limitsUndo: true },
   widensAccess: { effect: 'stops', ...ACCEPT_ACL, needsSelection: true },
   opensParent: { effect: 'stops', ...ACCEPT_ACL, implies: 'widerThanParent' },
-  publishesValue: { effect: 'stops', ...ACCEPT_ACL },
+  publishesValue: { effect: 'stops', ...ACCEPT_ACL, implies: 'exposesValue' },
   substituteAcl: { effect: 'skips', ...ACCEPT_ACL, implies: 'aclNotCopied' },
   temporaryAcl: { effect: 'informs', ignoresQuiet: true },
   notUndoable: { effect: 'informs', limitsUndo: true },
@@ -158,6 +158,10 @@ export const listHazardOptions = (job: string): HazardOption[] =>
 /** Returns the kinds that the given options accept. */
 export const listAcceptedHazards = (options: readonly AcceptingOption[]): HazardKind[] =>
   HAZARD_KINDS.filter((kind) => options.some((option) => option === HAZARDS[kind].option));
+
+/** Returns the kinds that a user accepts by applying a review that displays these. */
+export const listShownHazards = (displayed: readonly HazardKind[]): HazardKind[] =>
+  HAZARD_KINDS.filter((kind) => displayed.some((each) => each === kind || each === HAZARDS[kind].implies));
 
 /** Whether a review makes a write only if the user selects it. */
 export const needsExplicitSelection = (kinds: readonly HazardKind[] = []): boolean =>

@@ -234,7 +234,7 @@ export interface JobOptions extends ExclusionOptions {
   readonly openAcl?: boolean;
   /** The ACL that the user has stated for new znodes. It applies only if `acl` is false. */
   readonly newAcl?: readonly Acl[] | undefined;
-  /** The hazards that the user has accepted. The default suits the window, which shows most kinds in advance. */
+  /** The hazards that the user has accepted. The default is none. */
   readonly accepts?: readonly HazardKind[] | undefined;
   /** Set if no dry run has preceded an import or a copy. It then makes its own plan, and is one transaction if that fits. */
   readonly plansFirst?: boolean | undefined;

@@ -1,7 +1,7 @@
 /** Decides about the hazards that the guards of one job raise, by the table of hazards and the job's accepted kinds. */
 
 import { HazardRefusal } from '../model/hazard-refusal.ts';
-import { HAZARD_KINDS, HAZARDS, type HazardFinding, type HazardKind } from '../model/hazards.ts';
+import { HAZARDS, type HazardFinding, type HazardKind } from '../model/hazards.ts';
 import { toAbsolutePath } from '../model/relative-path.ts';
 import type { HazardAnswer, JobOptions, TransferJobDeps } from './api.ts';
 
@@ -9,10 +9,6 @@ import type { HazardAnswer, JobOptions, TransferJobDeps } from './api.ts';
 export type RaiseHazardFn = HazardGate['raise'];
 
 const MAX_PATHS = 5;
-
-/** The window shows the other kinds in a review or a dialog before it starts the job. */
-const UNDECIDED_IN_WINDOW: readonly HazardKind[] = ['hiddenAcl', 'deletesMostFiles'];
-export const DECIDED_IN_WINDOW = HAZARD_KINDS.filter((kind) => !UNDECIDED_IN_WINDOW.includes(kind));
 
 export class HazardGate {
   /** A job shares this set with its plans. */
@@ -24,8 +20,12 @@ export class HazardGate {
   hasUnwritable = false;
 
   /** @param job The gate of the real job, if this is that of its plan. */
-  constructor(options: JobOptions, deps: TransferJobDeps, job?: HazardGate) {
-    this.#accepted = job === undefined ? new Set(options.accepts ?? DECIDED_IN_WINDOW) : job.#accepted;
+  constructor(
+    options: Pick<JobOptions, 'dryRun' | 'accepts'>,
+    deps: Pick<TransferJobDeps, 'askAboutHazards'>,
+    job?: HazardGate,
+  ) {
+    this.#accepted = job === undefined ? new Set(options.accepts) : job.#accepted;
     this.#isDryRun = options.dryRun;
     this.#ask = deps.askAboutHazards;
   }

@@ -83,7 +83,7 @@ export async function review(
   if (preview.state !== 'done') return ending(false, ...listCodes(preview));
   const { items: rows } = await app.call('jobs.items', { jobId: preview.jobId, actions: null, from: 0, count: 100 });
   const settings = { work, nodesPerSecondMax: null, juteMaxBuffer: 1_048_575 };
-  const plan = planReviewedJob({ rows, unlistedCreates: 0 }, preselectRows(rows), settings);
+  const plan = planReviewedJob({ job: preview, rows, unlistedCreates: 0, isCut: false }, preselectRows(rows), settings);
   // A move also deletes the source of the znodes that the target already has.
   const hasWork = plan.selection.rows.length > 0 || (job === 'move' && preview.counts.same > 0);
   if (!hasWork) return ending(isComplete(preview), ...listCodes(preview));

@@ -263,7 +263,7 @@ class Scenario {
     if (isDisturbed) await this.#disturb(work.from.kind === 'live' ? work.from.path : this.#target, 8);
     const before = await this.#read(this.#target);
     const settings = { work, nodesPerSecondMax: null, juteMaxBuffer: choices.pick([1, 1_048_575]) };
-    const plan = planReviewedJob({ rows, unlistedCreates: 0 }, selected, settings);
+    const plan = planReviewedJob({ job: preview, rows, unlistedCreates: 0, isCut: false }, selected, settings);
     const params = { connectionId: work.connectionId, ...plan, previewId: preview.jobId, nodesPerSecondMax: null };
     const { job, rows: results } = await this.#finish(world.call('jobs.write', params));
     const after = await this.#read(this.#target);

@@ -14,7 +14,8 @@ export async function previewForReview(simulation: UndoSimulation, spec: Reviewa
   async function apply(selected: ReadonlySet<string>, juteMaxBuffer = 1_048_575, listed = rows.length) {
     const unlistedCreates = rows.slice(listed).filter(({ action }) => action === 'create').length;
     const settings = { work, nodesPerSecondMax: null, juteMaxBuffer };
-    const plan = planReviewedJob({ rows: rows.slice(0, listed), unlistedCreates }, selected, settings);
+    const list = { job: preview, rows: rows.slice(0, listed), unlistedCreates, isCut: listed < rows.length };
+    const plan = planReviewedJob(list, selected, settings);
     const params = { connectionId: simulation.connectionId, ...plan, previewId: jobId, nodesPerSecondMax: null };
     const job: TransferJob = await simulation.awaitJob(await simulation.call('jobs.write', params));
     return { job, isAtomic: plan.selection.atomic };

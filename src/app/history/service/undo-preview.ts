@@ -3,7 +3,6 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { completeIdentities } from '#core/client/explain-denial.ts';
-import type { TransferJobDeps } from '#core/transfer/api.ts';
 import { HazardGate } from '#core/transfer/hazard-gate.ts';
 import { toZnodeDetails } from '../../shared/service/znodes/full-node.ts';
 import { isAtomicOperation, type UndoPreview, type UndoRequest } from '../contract/history.ts';
@@ -78,8 +77,7 @@ export async function previewUndo(
   const onlyCopy = await findOnlyCopy(undo, check, client.bulk);
 
   const readIdentities = () => completeIdentities({ client, identities: { own: identities, reported: null }, signal });
-  // A gate needs a job's dependencies only in order to ask the user.
-  const hazards = new HazardGate(toUndoJobOptions(undo.options), {} as TransferJobDeps);
+  const hazards = new HazardGate(toUndoJobOptions(undo.options), {});
   const input = await createPredictionInput(undo, { tools, identities, hazards, readIdentities }, onlyCopy !== null);
   const { temporaryAcls } = input;
   const { steps: allSteps, parents } = await new UndoPredictor(input).predict(client.bulk, checked, signal);

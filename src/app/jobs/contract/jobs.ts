@@ -5,7 +5,7 @@
 
 import * as v from 'valibot';
 import { CONSISTENCY_MODES, INCONSISTENCY_REASONS } from '#core/model/export-consistency.ts';
-import { HAZARD_KINDS } from '#core/model/hazards.ts';
+import { HAZARD_KINDS, type HazardKind } from '#core/model/hazards.ts';
 import { CONFIG_FORMATS } from '#core/model/config-formats.ts';
 import { defineCommand } from '../../shared/contract/define.ts';
 import { MappingsSchema } from './mappings.ts';
@@ -253,6 +253,12 @@ const TransferWarningSchema = v.object({
   paths: v.array(v.string()),
 });
 
+/** What the user has seen and accepted before a job that writes. */
+export interface JobConsent {
+  readonly selection?: ReviewSelection | undefined;
+  readonly accepts?: HazardKind[] | undefined;
+}
+
 export const TransferJob = v.object({
   jobId: v.string(),
   work: AnyJobSpecSchema,
@@ -267,6 +273,8 @@ export const TransferJob = v.object({
   profiles: v.optional(v.record(v.string(), v.string())),
   /** Maps the connection IDs in `work` to their targets. Without it, a resume needs a confirmation. */
   targets: v.optional(v.record(v.string(), EnsembleTarget)),
+  /** The hazards that the user accepted at the start. A resumed job accepts the same. */
+  accepts: v.optional(v.array(v.picklist(HAZARD_KINDS))),
   state: TransferJobStatus,
   phase: v.picklist(['checking', 'running', 'ranking', 'counters', 'verifying', 'removing', 'finished']),
   startedAtMs: v.number(),
@@ -310,6 +318,8 @@ export const TransferJob = v.object({
   ),
   /** Warnings that the job may restrict access to znodes or cannot be fully undone. */
   warnings: v.optional(v.array(TransferWarningSchema)),
+  /** The hazards of a preview that its rows do not show. */
+  hazards: v.optional(v.array(TransferWarningSchema)),
   /** Why the first writes that failed with NoAuth were denied. */
   denials: v.optional(v.array(KeyedMessageSchema)),
   /** The estimated size of the job's record in the undo history. Only a dry run has it. */
@@ -352,6 +362,7 @@ export const transferCommands = {
   /**
    * Starts a job that writes to an ensemble. `connectionId` must match `work`. A move also needs a writable source.
    * A `reviewed` job needs `selection`. In other jobs, the conflict policy handles changes after the dry run.
+   * `accepts` has the hazards that the window has displayed. The table of hazards decides about any other.
    */
   'jobs.write': defineCommand(
     'write',
@@ -360,6 +371,7 @@ export const transferCommands = {
       work: TransferJobSpec,
       previewId: v.nullable(v.string()),
       selection: v.optional(ReviewSelection),
+      accepts: v.optional(v.array(v.picklist(HAZARD_KINDS))),
       nodesPerSecondMax: v.nullable(v.number()),
     }),
     TransferJob,

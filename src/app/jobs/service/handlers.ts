@@ -49,14 +49,14 @@ export function createJobHandlers(
       if (work.kind === 'export' && !dryRun) await checkExportTarget(files, work);
       return service.start(sources.resolveJobSides(work), dryRun, nodesPerSecondMax);
     },
-    'jobs.write': ({ connectionId, work, nodesPerSecondMax, selection }) => {
+    'jobs.write': ({ connectionId, work, nodesPerSecondMax, selection, accepts }) => {
       if (work.kind === 'export' || work.kind === 'compare')
         throw new UsageError('InvalidParams', `work: ${work.kind} jobs must be started with jobs.read`);
       if (work.connectionId !== connectionId)
         throw new UsageError('InvalidParams', 'connectionId: must be the connection that the job writes to');
       if (('reviewed' in work && work.reviewed === true) !== (selection !== undefined))
         throw new UsageError('InvalidParams', 'selection: a reviewed job needs one, and no other job accepts one');
-      return service.start(sources.resolveJobSides(work), false, nodesPerSecondMax, selection);
+      return service.start(sources.resolveJobSides(work), false, nodesPerSecondMax, { selection, accepts });
     },
     'jobs.list': () => service.list(),
     'jobs.items': ({ jobId, actions, from, count, order }) => service.items(jobId, actions, from, count, order),

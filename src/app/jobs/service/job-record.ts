@@ -7,10 +7,11 @@ import * as v from 'valibot';
 import { TransferZnodeResult, TransferJob, type AnyTransferJobSpec } from '../contract/jobs.ts';
 import { ReviewSelection } from '../contract/review.ts';
 import { ListDeclinedError } from '#core/client/read-policy.ts';
+import type { HazardFinding } from '#core/model/hazards.ts';
 import { limitFileLists } from '#core/model/local-file-changes.ts';
 import type { JobResult, JobProgress } from '#core/transfer/api.ts';
 import { toFailure } from '../../shared/service/failure.ts';
-import { upgradeJobRecord } from './upgrade-job-record.ts';
+import { addAcceptedHazards, upgradeJobRecord } from './upgrade-job-record.ts';
 
 /** The version of a stored record. Version 1 has no field `version`. */
 export const JOB_RECORD_VERSION = 2;
@@ -26,11 +27,13 @@ export interface InitialJobFields {
   readonly toName: string | null;
   readonly startedAtMs: number;
   readonly nodesPerSecondMax: number | null;
+  readonly accepts?: TransferJob['accepts'];
 }
 
 /** Returns the initial record of a new job. */
 export function createJobRecord(info: InitialJobFields): TransferJob {
   return {
+    accepts: [],
     ...info,
     state: 'running',
     phase: 'running',
@@ -101,6 +104,7 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
     ...(end.consistency !== undefined && { consistency: end.consistency }),
     ...(end.cautions !== undefined && { cautions: [...end.cautions] }),
     ...(end.warnings !== undefined && { warnings: [...end.warnings] }),
+    ...(end.hazards !== undefined && record.dryRun && { hazards: end.hazards.map(toListedHazard) }),
     ...(end.denials !== undefined && { denials }),
     ...(end.targetNodes !== undefined && { targetNodes: end.targetNodes }),
     ...(end.undoBytes !== undefined && { undoBytes: end.undoBytes }),
@@ -111,6 +115,8 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
     filterPreview: end.filterPreview,
   };
 }
+
+const toListedHazard = ({ kind, count, paths }: HazardFinding) => ({ kind, count, paths: [...paths] });
 
 const BIGINT_PATTERN = /^bigint:(-?\d+)$/;
 
@@ -129,7 +135,7 @@ export const serializeStoredJob = (record: TransferJob): string =>
 export function parseStoredJob(text: string): TransferJob | null {
   try {
     const line = JSON.parse(text, decodeBigInt) as { version?: unknown; record?: unknown };
-    return v.parse(TransferJob, line.version === undefined ? upgradeJobRecord(line) : line.record);
+    return addAcceptedHazards(v.parse(TransferJob, line.version === undefined ? upgradeJobRecord(line) : line.record));
   } catch {
     return null;
   }

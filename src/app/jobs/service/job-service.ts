@@ -13,6 +13,7 @@ import type {
   AnyTransferJobSpec,
   JobItemOrder,
   ReviewableJobSpec,
+  JobConsent,
   TransferAction,
   TransferZnodeResult,
   TransferJob,
@@ -143,10 +144,10 @@ export class JobService {
     work: TransferJobSpec,
     dryRun: boolean,
     rate: number | null,
-    selection?: ReviewSelection,
+    { selection, accepts = [] }: JobConsent = {},
   ): Promise<TransferJob> {
     await this.#load();
-    const entry = this.#newEntry(createJobStartInfo(this.#deps, work, dryRun, rate));
+    const entry = this.#newEntry({ ...createJobStartInfo(this.#deps, work, dryRun, rate), accepts });
     await this.#launch(entry, async () => {
       const job = await this.#buildJob(entry, work, false, selection);
       if (selection !== undefined) await this.#store.saveSelection(entry.record.jobId, selection);
@@ -161,13 +162,14 @@ export class JobService {
     ...[recorder, onItems]: Parameters<CreateDryRunFn>
   ): Promise<JobHandle> {
     const { clock, transfer } = this.#deps.ports;
-    const spec = await this.#toEngineSpec(work, false, createJobStartInfo(this.#deps, work, true, null));
+    const info = createJobStartInfo(this.#deps, work, true, null);
+    const spec = await this.#toEngineSpec(work, false, info);
     const deps = { clock, tools: transfer.tools, log: null, before: null, onItems, onProgress: () => undefined };
     const compareValues = await createMarkComparer(this.#engineDeps, work);
     // The new plan does not refer to one that the review follows.
     const unplanned = { savedPlan: undefined, keepIgnored: undefined };
     const recorded = spec.kind === 'write' ? { ...spec, ...unplanned, recorder, compareValues } : spec;
-    return this.#deps.createJob(recorded, toJobOptions(work, true, null), deps);
+    return this.#deps.createJob(recorded, toJobOptions(work, info), deps);
   }
 
   async #toEngineSpec(work: TransferJobSpec, isResume: boolean, job: InitialJobFields, selection?: ReviewSelection) {
@@ -271,7 +273,7 @@ export class JobService {
     const engine = await this.#toEngineSpec(work, isResume, record, selection);
     const operations = record.dryRun ? [] : listJournalOperations(connections, work, record.jobId);
     return writer.prepareJob(operations, (before) =>
-      createJob(engine, toJobOptions(work, record.dryRun, record.nodesPerSecondMax), {
+      createJob(engine, toJobOptions(work, record), {
         clock: ports.clock,
         tools: ports.transfer.tools,
         log: isPersisted(record) ? this.#store.engineLog(record.jobId) : null,

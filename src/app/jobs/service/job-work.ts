@@ -6,7 +6,7 @@ import { isJournaledJob } from './job-journal.ts';
 import { exportFileMessages } from '#core/messages/export-file.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { DECIDED_IN_WINDOW } from '#core/transfer/hazard-gate.ts';
+import { HAZARD_KINDS, listShownHazards, needsExplicitSelection, type HazardKind } from '#core/model/hazards.ts';
 import { addRelativePatterns, isValidExcludePattern } from '#core/transfer/exclusions.ts';
 import { pickWriteOptions } from '#core/transfer/options.ts';
 import { copyStoredSettings } from '#core/transfer/values/copy-settings.ts';
@@ -88,17 +88,29 @@ export function replaceConnectionIds<W extends AnyTransferJobSpec>(
   return moved.kind === 'write' || moved.kind === 'move' ? { ...moved, from: side(moved.from) } : moved;
 }
 
+/**
+ * A preview continues as if these were accepted, because the window decides about them for the selected rows. A review
+ * cannot foresee that the source changes while it is copied. Any other hazard is listed in the preview's record.
+ */
+const DECIDED_BY_SELECTION: readonly HazardKind[] = [
+  ...listShownHazards(HAZARD_KINDS.filter((kind) => needsExplicitSelection([kind]))),
+  'writeFails',
+  'deletesMost',
+  'sourceChanged',
+];
+
 /** Returns the engine options that apply to every kind of job. */
-export function toJobOptions(work: TransferJobSpec, dryRun: boolean, nodesPerSecondMax: number | null): JobOptions {
-  const acl = work.kind === 'setAcl' || work.acl;
+export function toJobOptions(
+  work: TransferJobSpec,
+  { dryRun, nodesPerSecondMax, accepts }: Pick<TransferJob, 'dryRun' | 'nodesPerSecondMax' | 'accepts'>,
+): JobOptions {
   const options = {
     dryRun,
     ephemerals: work.ephemerals,
-    acl,
+    acl: work.kind === 'setAcl' || work.acl,
     nodesPerSecondMax,
     isUndoable: isJournaledJob(work),
-    // No review can foresee that the source changes while it is copied.
-    ...(!dryRun && { accepts: DECIDED_IN_WINDOW.filter((kind) => kind !== 'sourceChanged') }),
+    accepts: dryRun ? DECIDED_BY_SELECTION : accepts,
   };
   if (!('exclude' in work) || work.exclude === undefined) return options;
   const sides = work.kind === 'compare' ? [work.a, work.b] : [work, work.from ?? work];
@@ -107,15 +119,17 @@ export function toJobOptions(work: TransferJobSpec, dryRun: boolean, nodesPerSec
 }
 
 /** Stops an export that would delete most of its folder. The job's tab then lists the files, and asks the user. */
-export const createLocalDeletionCheck =
-  (work: TransferJobSpec): TransferJobDeps['askAboutHazards'] =>
-  (findings) => {
+export function createLocalDeletionCheck(work: TransferJobSpec): TransferJobDeps['askAboutHazards'] {
+  if (work.kind !== 'export') return undefined;
+
+  return (findings) => {
     const { count: n = 0, total = 0 } = findings.find(({ kind }) => kind === 'deletesMostFiles') ?? {};
-    if (work.kind !== 'export' || n <= (work.confirmedDeletions ?? 0)) return Promise.resolve('accept');
+    if (n <= (work.confirmedDeletions ?? 0)) return Promise.resolve('accept');
 
     const message = exportFileMessages.folderDeletesMost({ n, total, folder: work.file });
     return Promise.reject(new UsageError('FolderHasExtraFiles', message));
   };
+}
 
 async function toEngineReview(
   deps: JobSpecConversionDeps,

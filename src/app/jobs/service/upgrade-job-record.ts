@@ -1,6 +1,8 @@
-/** Converts the stored record of a job from version 1 to the current version. */
+/** Converts the stored record of a job from an earlier form to the current one. */
 
 import * as v from 'valibot';
+import type { HazardKind } from '#core/model/hazards.ts';
+import type { TransferJob } from '../contract/jobs.ts';
 
 /** In version 1, the kind also announced the fields `reviewed` and `mappings`, as in `reviewed:mapped:move`. */
 const KIND_PREFIXES = /^(?:reviewed:)?(?:mapped:)?/;
@@ -46,4 +48,27 @@ export function upgradeJobRecord(line: unknown): unknown {
     },
     ...(warnings !== undefined && { warnings }),
   };
+}
+
+/** Up to 1.0.0-rc.10, the window stored no hazards with a job, and accepted these for every one. */
+const FORMERLY_ACCEPTED: readonly HazardKind[] = [
+  'widensAccess',
+  'opensParent',
+  'publishesValue',
+  'substituteAcl',
+  'backupGaps',
+  'strayFile',
+  'brokenSyntax',
+  'bypassesFormat',
+  'exposesValue',
+  'writesIgnoredField',
+  'unequalTableVersions',
+  'replacesSecret',
+  'largeValues',
+];
+
+/** Lets an unfinished job resume with what it accepted at its start. */
+export function addAcceptedHazards(record: TransferJob): TransferJob {
+  const isUnfinished = record.resumable || record.endedAtMs === null;
+  return isUnfinished && record.accepts === undefined ? { ...record, accepts: [...FORMERLY_ACCEPTED] } : record;
 }

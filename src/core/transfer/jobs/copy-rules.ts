@@ -49,7 +49,6 @@ export const COPY_RULES: readonly RuleFactory[] = [
   () => warnAboutMarkedSettings,
 
   // The ACL of a new znode. After `chooseNewAcl`, `isCreate` is true for a create.
-  ({ widening }) => widening?.guardCreates,
   (pass) => chooseNewAcl(pass, pass.counters.aclOptions),
   warnAboutPublishedCreates,
   guardSubstituteAcls,
@@ -67,7 +66,7 @@ export const COPY_RULES: readonly RuleFactory[] = [
   guardUnwritableTargets,
   guardOpenAcls,
   guardInheritedAcls,
-  ({ widening }) => widening?.guardUpdates,
+  ({ widening }) => widening?.rule,
 ];
 
 export const createCopyRules = (pass: CopyPass): WriteRule[] => COPY_RULES.flatMap((create) => create(pass) ?? []);

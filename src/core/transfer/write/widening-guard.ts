@@ -15,7 +15,7 @@ import { asNodeRecord } from '../source.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { getStatedAcl } from './acl-rules.ts';
 import { getProtectedPerms, type AncestorAclTracker } from './ancestor-acls.ts';
-import type { WriteRule } from './step.ts';
+import type { WriteRule, ZnodeStep } from './step.ts';
 
 interface WideningGuardOptions {
   readonly raise: RaiseHazardFn;
@@ -37,24 +37,22 @@ export class WideningGuard {
     this.#options = options;
   }
 
-  readonly guardUpdates: WriteRule = (step) => {
-    if (step.action !== 'change' || !step.differences.includes('acl')) return step;
-
-    const current = asNodeRecord(step.target)?.acl;
-    const wanted = step.want?.acl;
-    if (current && wanted && widensAccess(current, expandAuthSchemeAclEntries(wanted, this.#options.session)))
-      this.#options.raise('widensAccess', step.path);
+  readonly rule: WriteRule = (step) => {
+    if (this.#widensAccess(step)) this.#options.raise('widensAccess', step.path);
+    if (this.#opensParent(step)) this.#options.raise('opensParent', step.path);
     return step;
   };
 
-  readonly guardCreates: WriteRule = (step) => {
-    const { path, action, want, parentAcls } = step;
-    if (action !== 'create' || want === null || parentAcls === null) return step;
+  #widensAccess({ action, differences, target, want }: ZnodeStep): boolean {
+    const current = asNodeRecord(target)?.acl;
+    if (action !== 'change' || !differences.includes('acl') || !current || !want?.acl) return false;
+    return widensAccess(current, expandAuthSchemeAclEntries(want.acl, this.#options.session));
+  }
 
-    const perms = this.#candidates.get(want) ?? 0;
-    if ((perms & getProtectedPerms(parentAcls)) !== 0) this.#options.raise('opensParent', path);
-    return step;
-  };
+  #opensParent({ action, want, parentAcls }: ZnodeStep): boolean {
+    if (action !== 'create' || want === null || parentAcls === null) return false;
+    return ((this.#candidates.get(want) ?? 0) & getProtectedPerms(parentAcls)) !== 0;
+  }
 
   /** Finds the source's parents of the next pairs. Call it after `ancestors.prepare`. */
   async prepare(pairs: readonly ZnodeEntryPair[], ancestors: AncestorAclTracker): Promise<void> {

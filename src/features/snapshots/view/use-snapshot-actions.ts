@@ -15,6 +15,7 @@ import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
+import { listAcceptedHazards } from '#core/model/hazards.ts';
 import { toRelativePath } from '#core/model/relative-path.ts';
 import { DEFAULT_LOCAL_ENSEMBLE_OPTIONS, useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
 import type { SubtreeSnapshot } from '../contract.ts';
@@ -137,7 +138,9 @@ async function openInLocalEnsemble(snapshot: SubtreeSnapshot): Promise<void> {
   if (parent !== '/') await useZnodeOperationsStore().create({ connectionId, path: parent, ...empty, parents: true });
 
   const work = buildRestoreJob(snapshot, '', { connectionId, path });
-  const job = await waitForQuickJob(await useJobsStore().startWriteJob(work, null, null));
+  // The ensemble is new and local, so the snapshot's ACLs open nothing that was protected.
+  const accepts = listAcceptedHazards(['--accept-acl']);
+  const job = await waitForQuickJob(await useJobsStore().startWriteJob(work, null, null, { accepts }));
   if (job.state === 'done') await useTreeStore().goTo(connectionId, path);
   await useJobOutcomeReporter()(job, true);
 }

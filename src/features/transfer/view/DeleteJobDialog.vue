@@ -97,7 +97,11 @@ async function remove(): Promise<void> {
   const requested = previewed.value;
   if (requested === null) return;
   const rate = parseJobRateLimit(form.value.rate);
-  await showJobResult(await jobs.startWriteJob(withPreviewBaseline(requested), previewId.value, rate));
+  // The preview has measured the large values, and the user has decided about them.
+  const job = await jobs.startWriteJob(withPreviewBaseline(requested), previewId.value, rate, {
+    accepts: ['largeValues'],
+  });
+  await showJobResult(job);
 }
 
 function discardPreview(): void {

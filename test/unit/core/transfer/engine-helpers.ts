@@ -8,6 +8,7 @@ import { concatBytes } from '#core/base/bytes.ts';
 import { randomIntBelow, createSeededRandom, type Random } from '#core/base/random.ts';
 import { OPEN_ACL, type Acl } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
+import { HAZARD_KINDS } from '#core/model/hazards.ts';
 import { joinPath, describeInvalidPath } from '#core/model/znode-path.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
@@ -198,7 +199,14 @@ export class MemoryExportFile implements ExportOutput, ExportInput {
   }
 }
 
-export const DEFAULT_JOB_OPTIONS: JobOptions = { dryRun: false, ephemerals: false, acl: true, nodesPerSecondMax: null };
+/** A test that is not about a hazard accepts it. With `hiddenAcl`, a job would delete what it cannot save. */
+export const DEFAULT_JOB_OPTIONS: JobOptions = {
+  dryRun: false,
+  ephemerals: false,
+  acl: true,
+  nodesPerSecondMax: null,
+  accepts: HAZARD_KINDS.filter((kind) => kind !== 'hiddenAcl' && kind !== 'deletesMostFiles'),
+};
 
 export interface FinishedJobRun {
   readonly job: JobHandle;

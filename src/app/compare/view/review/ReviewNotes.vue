@@ -1,9 +1,6 @@
 <script setup lang="ts">
 /** Shows why a preview failed, with the way out, and the warnings that apply to the selected rows. */
 import { computed } from 'vue';
-import { HAZARD_KINDS } from '#core/model/hazards.ts';
-import { isUncomparedKind, type JobWarning } from '#core/model/job-warnings.ts';
-import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { splitLowerCounters } from '#core/model/sequence-counters.ts';
 import { describeWriteHeap, WriteHeapEstimate } from '#core/model/write-heap.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
@@ -17,18 +14,8 @@ import CreateParentButton from './CreateParentButton.vue';
 import type { ReviewRow } from './review-selection.ts';
 import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
 import { isFromSnapshot } from './review-text.ts';
+import { listReviewWarnings } from './review-warnings.ts';
 import type { FinishedPreview } from './use-selection-plan.ts';
-
-const MAX_WARNING_PATHS = 3;
-const WHOLE_JOB_WARNINGS = [
-  'unmatchedExclusion',
-  'keptAsTyped',
-  'leftoverItem',
-  'flatKeys',
-  'tableVersionReset',
-  'lacksUnreadable',
-  'placeholders',
-];
 
 const { preview, selectedRows } = defineProps<{ preview: FinishedPreview; selectedRows: readonly ReviewRow[] }>();
 const emit = defineEmits<{ change: [work: ReviewableJobSpec]; refresh: [] }>();
@@ -36,19 +23,12 @@ const { t, count, translateBackend } = useText();
 
 const reasonKey = computed(() => preview.job.failure?.reason?.key);
 const needsCounterChoice = computed(() => preview.job.failure?.code === 'TooManyCounterSteps');
-/** The status line reports what could not be compared, and the notes on the selection name the marked settings. */
-const WRITE_WARNINGS = HAZARD_KINDS.filter((kind) => !isUncomparedKind(kind) && kind !== 'changesMarked');
-const warnings = computed((): readonly JobWarning[] => {
-  // The notice about a snapshot's origin already reports its unreadable znodes.
-  const kinds = WRITE_WARNINGS.filter((kind) => kind !== 'lacksUnreadable' || !isFromSnapshot(preview.work));
-  if (preview.isCut) return preview.job.warnings?.filter(({ kind }) => kinds.includes(kind)) ?? [];
-  return kinds.flatMap((kind) => {
-    if (WHOLE_JOB_WARNINGS.includes(kind)) return preview.job.warnings?.find((each) => each.kind === kind) ?? [];
-    const rows = selectedRows.filter((row) => row.warnings?.includes(kind));
-    const paths = rows.slice(0, MAX_WARNING_PATHS).map(({ path }) => toAbsolutePath(preview.work.path, path));
-    return rows.length === 0 ? [] : { kind, count: rows.length, paths };
-  });
-});
+/** The notice about a snapshot's origin already reports its unreadable znodes. */
+const warnings = computed(() =>
+  listReviewWarnings(preview, preview.work.path, selectedRows).filter(
+    ({ kind }) => kind !== 'lacksUnreadable' || !isFromSnapshot(preview.work),
+  ),
+);
 const heapWarning = computed(() =>
   describeWriteHeap(preview.isCut ? preview.job.serverHeapBytes : new WriteHeapEstimate(selectedRows).peakBytes),
 );

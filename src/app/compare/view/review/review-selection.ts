@@ -1,11 +1,12 @@
 /** Pure functions that decide which rows of a review are selected, and whether they can be applied atomically. */
 
 import { findMultiObstacle, type AtomicityObstacle } from '#core/model/atomicity.ts';
-import { needsExplicitSelection } from '#core/model/hazards.ts';
+import { listShownHazards, needsExplicitSelection, type HazardKind } from '#core/model/hazards.ts';
 import { getRelativeParent } from '#core/model/relative-path.ts';
 import { dropIncomplete } from '../difference-selection.ts';
 import type { ReviewableJobSpec, TransferZnodeDetails, TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
 import { MAX_REVIEW_ROWS, type ReviewSelection } from '#app/jobs/contract/review.ts';
+import { listReviewWarnings, type WarnedPreview } from './review-warnings.ts';
 
 export type ReviewRow = TransferZnodeResult;
 
@@ -110,12 +111,13 @@ export function findAtomicityObstacle(
   return findMultiObstacle(rows, { ...job, nodesPerSecondMax, juteMaxBuffer });
 }
 
-/** Returns the job that applies the selected rows. */
+/** Returns the job that applies the selected rows. It accepts the hazards that the review displays for them. */
 export function planReviewedJob(
-  { rows, unlistedCreates }: ReviewList,
+  preview: ReviewList & WarnedPreview,
   selected: ReadonlySet<string>,
   settings: ReviewSettings,
-): { readonly work: ReviewableJobSpec; readonly selection: ReviewSelection } {
+): { readonly work: ReviewableJobSpec; readonly selection: ReviewSelection; readonly accepts: HazardKind[] } {
+  const { rows, unlistedCreates } = preview;
   const chosen = rows.filter(({ path }) => selected.has(path));
   // Without deletions, the job need not scan the whole target.
   const removeExtra = chosen.some(({ action }) => action === 'remove');
@@ -131,5 +133,6 @@ export function planReviewedJob(
       createsAfter: unlistedCreates > 0 ? (rows.at(-1)?.path ?? null) : null,
       atomic: findAtomicityObstacle({ rows: chosen, unlistedCreates }, settings) === null,
     },
+    accepts: listShownHazards(listReviewWarnings(preview, work.path, chosen).map(({ kind }) => kind)),
   };
 }

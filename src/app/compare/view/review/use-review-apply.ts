@@ -168,9 +168,12 @@ export function useReviewApply(state: PreviewState) {
     const onApplied = state.request()?.onApplied;
     const selected = new Set(summary.rows.value.map(({ path }) => path));
     await attempt(async () => {
-      const { work, selection } = planReviewedJob(preview, selected, settings);
+      const { work, selection, accepts } = planReviewedJob(preview, selected, settings);
       await consent.unlock.value?.run();
-      const started = await jobs.startWriteJob(work, preview.job.jobId, settings.nodesPerSecondMax, selection);
+      const started = await jobs.startWriteJob(work, preview.job.jobId, settings.nodesPerSecondMax, {
+        selection,
+        accepts,
+      });
       const awaitsEnd = selection.atomic && preview.job.nodes <= MAX_NODES_TO_AWAIT;
       const job = awaitsEnd
         ? ((await jobs.waitForEnd(started.jobId, canEndSoon)) ?? started)

@@ -7,6 +7,7 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
 import type {
+  JobConsent,
   JobItemOrder,
   TransferAction,
   TransferZnodeResult,
@@ -19,7 +20,6 @@ import { ApiError } from '#app/shared/view/api/api-client.ts';
 import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts';
 import { callWrite } from '#app/shared/view/stores/write-guards.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
-import type { ReviewSelection } from '../../contract/review.ts';
 import type { ConfigFormat } from '#core/model/config-formats.ts';
 import type { ExportFileSummary } from '../../contract/export-files.ts';
 
@@ -231,12 +231,12 @@ export const useJobsStore = defineStore('jobs', () => {
     work: Exclude<TransferJobSpec, { kind: 'export' | 'compare' }>,
     previewId: string | null,
     nodesPerSecondMax: number | null,
-    selection?: ReviewSelection,
+    consent: JobConsent = {},
   ): Promise<TransferJob> {
     const isLocalMove = work.kind === 'move' && work.from.connectionId === work.connectionId;
     const subtrees = isLocalMove ? [work.path, work.from.path] : [work.path];
     const params = { connectionId: work.connectionId, work, previewId, nodesPerSecondMax };
-    return getLatestState(await callWrite('jobs.write', { ...params, ...(selection && { selection }) }, { subtrees }));
+    return getLatestState(await callWrite('jobs.write', { ...params, ...consent }, { subtrees }));
   }
 
   return {
