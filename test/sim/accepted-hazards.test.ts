@@ -29,7 +29,10 @@ function stopAtEmptyValues(): void {
   });
 }
 
-test.each(ROUTES)('a new rule that stops refuses a copy by the route %s, and lets others through', async (route) => {
+/** In the window's console, the user answers the question with yes. */
+const UNASKED_ROUTES = ROUTES.filter((route) => route !== 'console');
+
+test.each(UNASKED_ROUTES)('a new rule that stops refuses a copy by the route %s, and lets others through', async (route) => {
   const site = new Site(createHome());
   onTestFinished(() => site.close());
   await site.start();
