@@ -49,6 +49,7 @@ export function useCompareCopy({ differences, spec, isCurrent, refresh }: Compar
   const applying = useReviewApply({
     request: () => planning.plan.value,
     preview: planning.plan,
+    planning,
     selected: computed(() => new Set(planning.plan.value?.rows.filter(isSelectable).map(({ path }) => path))),
     isReady: () => planning.isReady.value && isCurrent(),
     copiesOnlySettings: () => listChecked().every(({ kind }) => kind === 'setting'),

@@ -81,7 +81,7 @@ function getDiffProps({ path, item }: CompareRow, listingId: string) {
   const planned = planning.byPath.value.get(path);
   const row = planned ?? item;
   return {
-    jobId: (planned && planning.plan.value?.job.jobId) ?? listingId,
+    jobId: (planned && planning.getJobId(path)) ?? listingId,
     path,
     labelA: t('jobReview.now'),
     labelB: formatSourceSideLabel(work.value, row, list.selected.value.has(path)),

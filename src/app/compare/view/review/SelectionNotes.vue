@@ -68,6 +68,7 @@ const outdated = computed(() => planning.outdated.value.map(formatPath));
   <ErrorNote v-if="failure" :failure="failure" :title="t('jobReview.failed')">
     <Button size="small" @click="planning.refresh">{{ t('common.retry') }}</Button>
   </ErrorNote>
+  <NoticeBar v-if="planning.plan.value?.isRevised" severity="warning" :text="t('jobReview.revised')" />
   <NoticeBar
     v-if="outdated.length > 0"
     severity="warning"

@@ -15,7 +15,7 @@ import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { findAtomicityObstacle, isSelectable, planReviewedJob } from './review-selection.ts';
 import { getReviewKind } from './review-text.ts';
 import type { ReviewRequest } from '#app/jobs/view/stores/reviews.ts';
-import type { FinishedPreview } from './use-selection-plan.ts';
+import type { FinishedPreview, SelectionPlan } from './use-selection-plan.ts';
 import { useTypedConfirmation } from '#app/shared/view/components/base/use-typed-confirmation.ts';
 import { isRestoreJobSpec } from '#app/jobs/view/job-display.ts';
 import { isUncomparedKind } from '#core/model/job-warnings.ts';
@@ -31,6 +31,7 @@ interface PreviewState {
   readonly selected: Readonly<Ref<ReadonlySet<string>>>;
   /** Whether the preview is that of the current request and selection, and nothing holds it back. */
   readonly isReady: () => boolean;
+  readonly planning: Pick<SelectionPlan, 'isMerged' | 'verify'>;
   readonly copiesOnlySettings?: () => boolean;
   readonly refresh: () => Promise<void>;
   readonly onStarted: () => void;
@@ -158,7 +159,18 @@ export function useReviewApply(state: PreviewState) {
   }));
   const isConfirming = ref<boolean>(false);
 
+  /** A merged plan could lack a hazard, so no job starts from one. */
+  async function verifyAndApply(): Promise<void> {
+    if (busy.value || !canApply.value) return;
+
+    let isAsShown = false;
+    await attempt(async () => (isAsShown = await state.planning.verify()));
+    if (isAsShown) await apply();
+  }
+
   async function apply(isConfirmed = false): Promise<void> {
+    if (state.planning.isMerged.value) return verifyAndApply();
+
     const preview = state.preview.value;
     const settings = summary.settings.value;
     const isReady = !busy.value && canApply.value && preview !== null && settings !== null;

@@ -122,6 +122,7 @@ function usePartialWrites(list: DifferenceRows, getListing: () => ReviewListing 
     },
     listingId: () => getListing()?.job.jobId,
     getShownVersions: ({ review }) => review?.versions,
+    showsDiffs: true,
   });
 
   /** The listing, with the rows and the job that the selection needs. */

@@ -17,6 +17,8 @@ export const jobReviewMessages = {
   notes: 'Notes on the selection',
   planning: 'Checking the selection…',
   outdated: '{n} selected {n|znode has|znodes have} changed since {n|its row was|their rows were} listed: {names}.',
+  revised: 'Nothing was written, because the final check of the selection had a different result. Review it again.',
+  unverified: 'Nothing was written, because the final check of the selection did not finish.',
   compareAgain: 'Compare again',
   unwritable: '{n} selected {n|znode is|znodes are} skipped: {names}.',
   marked: {

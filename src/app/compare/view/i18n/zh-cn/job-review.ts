@@ -20,6 +20,8 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
   notes: '所选内容的注意事项',
   planning: '正在检查所选内容…',
   outdated: '{n} 个所选节点在列出之后已被修改：{names}。',
+  revised: '对所选内容的最终检查得到了不同的结果，因此未写入任何内容。请重新核对。',
+  unverified: '对所选内容的最终检查未完成，因此未写入任何内容。',
   compareAgain: '重新比较',
   unwritable: '将跳过 {n} 个所选节点：{names}。',
   marked: {
