@@ -21,7 +21,9 @@ export const runReadJob = async ({ call, waitForJob }, work, dryRun = false) =>
 
 /** @param {WindowConnection} window @param {object} work @param {object} [more] */
 const runWriteJob = async ({ call, waitForJob, connectionId }, work, more) =>
-  waitForJob(await call('jobs.write', { connectionId, work, accepts: ['largeValues'], previewId: null, ...FULL_SPEED, ...more }));
+  waitForJob(
+    await call('jobs.write', { connectionId, work, accepts: ['largeValues'], previewId: null, ...FULL_SPEED, ...more }),
+  );
 
 /** @param {WindowConnection} window @param {string} path */
 export const describeLiveSide = ({ connectionId }, path) => ({ kind: 'live', connectionId, path });

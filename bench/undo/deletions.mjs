@@ -158,7 +158,15 @@ async function runDeletionJob({ call, connectionId, waitForJob }) {
   await delay(FINGERPRINT_MS);
 
   const work = { kind: 'delete', connectionId, path: ROOT, ephemerals: false, acl: true };
-  await waitForJob(await call('jobs.write', { connectionId, work, accepts: ['largeValues'], previewId: null, nodesPerSecondMax: null }));
+  await waitForJob(
+    await call('jobs.write', {
+      connectionId,
+      work,
+      accepts: ['largeValues'],
+      previewId: null,
+      nodesPerSecondMax: null,
+    }),
+  );
 }
 
 /** The job and its undo run in separate processes, so that each has its own peak. @param {Setup} setup @param {number} znodes */

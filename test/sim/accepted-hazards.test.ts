@@ -32,21 +32,24 @@ function stopAtEmptyValues(): void {
 /** In the window's console, the user answers the question with yes. */
 const UNASKED_ROUTES = ROUTES.filter((route) => route !== 'console');
 
-test.each(UNASKED_ROUTES)('a new rule that stops refuses a copy by the route %s, and lets others through', async (route) => {
-  const site = new Site(createHome());
-  onTestFinished(() => site.close());
-  await site.start();
-  const { other } = site.getEnsemble('/t/a');
-  await other.create('/t/a', encodeUtf8(''));
-  const copy = () => site.run({ route, verb: 'copy', from: '/t/a', path: '/t/b', policy: 'overwrite' }, false);
-  stopAtEmptyValues();
+test.each(UNASKED_ROUTES)(
+  'a new rule that stops refuses a copy by the route %s, and lets others through',
+  async (route) => {
+    const site = new Site(createHome());
+    onTestFinished(() => site.close());
+    await site.start();
+    const { other } = site.getEnsemble('/t/a');
+    await other.create('/t/a', encodeUtf8(''));
+    const copy = () => site.run({ route, verb: 'copy', from: '/t/a', path: '/t/b', policy: 'overwrite' }, false);
+    stopAtEmptyValues();
 
-  expect(await copy()).toMatchObject({ succeeded: false, output: expect.stringContaining('--accept-empty') });
-  expect(site.readTree().has('/t/b')).toBe(false);
+    expect(await copy()).toMatchObject({ succeeded: false, output: expect.stringContaining('--accept-empty') });
+    expect(site.readTree().has('/t/b')).toBe(false);
 
-  await other.setData('/t/a', encodeUtf8('new'), -1);
-  expect([(await copy()).succeeded, site.readTree().get('/t/b')?.value]).toEqual([true, 'new']);
-});
+    await other.setData('/t/a', encodeUtf8('new'), -1);
+    expect([(await copy()).succeeded, site.readTree().get('/t/b')?.value]).toEqual([true, 'new']);
+  },
+);
 
 describe('a review', () => {
   /** Each child has its value and its ACL in the source, and then those in the target. */

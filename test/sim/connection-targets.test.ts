@@ -18,7 +18,13 @@ async function setUp(draft: Partial<ProfileDraft> = {}, simulation = new LongRun
   const interruptJob = async (action: string) => {
     await create('/a/b/c/d/e/f/g/h');
     const work = { kind: 'delete', connectionId, path: '/a', ephemerals: false, acl: true } as const;
-    const { jobId } = await ui.call('jobs.write', { connectionId, work, accepts: ['largeValues'], previewId: null, nodesPerSecondMax: 1 });
+    const { jobId } = await ui.call('jobs.write', {
+      connectionId,
+      work,
+      accepts: ['largeValues'],
+      previewId: null,
+      nodesPerSecondMax: 1,
+    });
     await simulation.advance(3_000);
     await ui.call('jobs.control', { jobId, action: 'cancel' });
     await simulation.advance(3_000);

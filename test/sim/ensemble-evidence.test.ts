@@ -74,7 +74,13 @@ async function setUp(ownSteps: string, otherSteps = '') {
   }
   async function startDelete(path: string, nodesPerSecondMax: number | null) {
     const work = { kind: 'delete', ...ref, path, ephemerals: false, acl: true } as const;
-    const { jobId } = await ui.call('jobs.write', { ...ref, work, accepts: ['largeValues'], previewId: null, nodesPerSecondMax });
+    const { jobId } = await ui.call('jobs.write', {
+      ...ref,
+      work,
+      accepts: ['largeValues'],
+      previewId: null,
+      nodesPerSecondMax,
+    });
     await world.advance(3_000);
     return { jobId, read: async () => (await ui.call('jobs.list', {})).find((job) => job.jobId === jobId)! };
   }

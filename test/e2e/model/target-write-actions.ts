@@ -240,7 +240,7 @@ const JOB_ACTIONS: ModelActions<TargetDriver> = {
       const connectionId = await driver.getSelectedId();
       const work = { kind: 'delete', connectionId, path: deletion.path, ephemerals: false, acl: true } as const;
       const request = { connectionId, work, previewId: null, nodesPerSecondMax: HOLDING_RATE };
-      const { jobId } = await driver.api.call('jobs.write', request);
+      const { jobId } = await driver.api.call('jobs.write', { ...request, accepts: ['largeValues'] });
       driver.model.job = { ...deletion, jobId, state: 'running' };
     },
   },

@@ -51,7 +51,13 @@ t.commit()`;
       );
     const startDelete = async (): Promise<string> => {
       const work = { kind: 'delete', connectionId, path, ephemerals: false, acl: true } as const;
-      const { jobId } = await app.call('jobs.write', { connectionId, work, accepts: ['largeValues'], previewId: null, nodesPerSecondMax: 5 });
+      const { jobId } = await app.call('jobs.write', {
+        connectionId,
+        work,
+        accepts: ['largeValues'],
+        previewId: null,
+        nodesPerSecondMax: 5,
+      });
       await waitForJob(jobId, ({ nodes }) => nodes > 0);
       return jobId;
     };

@@ -96,7 +96,13 @@ async function deleteMatches(setup: RouteSetup): Promise<RouteResult> {
   const { app, connectionId, from: path } = setup;
   const options = { filter: 'name x', keepNewest: 0, includeInUse: false, zoneMinutes: 0, baseline: null };
   const work = { kind: 'deleteMatches', connectionId, path, ephemerals: false, acl: true, ...options } as const;
-  const job = await app.call('jobs.write', { connectionId, work, accepts: ['largeValues'], previewId: null, nodesPerSecondMax: null });
+  const job = await app.call('jobs.write', {
+    connectionId,
+    work,
+    accepts: ['largeValues'],
+    previewId: null,
+    nodesPerSecondMax: null,
+  });
   return ending(isComplete(await waitForJob(setup, job)));
 }
 

@@ -29,7 +29,13 @@ const preview = (app: DistantApp) => app.call('node.deletePreview', { ...toTarge
 function startJob(app: DistantApp, name: keyof typeof JOBS): Promise<TransferJob> {
   const { connectionId } = app;
   const work: TransferJobSpec = { connectionId, path: '/t', ephemerals: false, ...JOBS[name] };
-  return app.call('jobs.write', { connectionId, work, accepts: ['largeValues'], previewId: null, nodesPerSecondMax: null });
+  return app.call('jobs.write', {
+    connectionId,
+    work,
+    accepts: ['largeValues'],
+    previewId: null,
+    nodesPerSecondMax: null,
+  });
 }
 
 const runJob = async (app: DistantApp, name: keyof typeof JOBS) => app.awaitJob(await startJob(app, name));

@@ -139,6 +139,8 @@ function isLocalChange(kept: SelectionPreview, { before, after }: BeforeAndAfter
   const plans = [before, after].filter((plan) => plan !== null);
   if (!plans.every((plan) => isSelfContained(plan, kept))) return false;
 
+  if ([kept, ...plans].some(({ job }) => job.hazards?.length)) return false;
+
   // A file may have no ACLs. A private value is then recognised by its content, in any two znodes.
   const warnsOfExposure = [kept, ...plans].some(({ job }) => job.warnings?.some(({ kind }) => kind === 'exposesValue'));
   if (kept.work.from.kind === 'file' && warnsOfExposure) return false;
@@ -205,6 +207,7 @@ export function isAsShown(whole: SelectionPreview, shown: SelectionPreview): boo
     rows,
     state: job.state,
     warnings: (job.warnings ?? []).map(({ kind, count }) => [kind, count]),
+    hazards: job.hazards ?? [],
     denials: job.denials ?? [],
     undoBytes: job.undoBytes,
     counters: pickCounterNotes(job),
