@@ -7,6 +7,7 @@ import { planReviewedJob } from '#app/compare/view/review/review-selection.ts';
 import { listReviewWarnings } from '#app/compare/view/review/review-warnings.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import type { HazardKind } from '#core/model/hazards.ts';
+import { NodeReader } from '#core/transfer/walk/node-reader.ts';
 import { isWrite } from '#core/transfer/write/step.ts';
 import { createHome } from '../support/archived-undo.ts';
 import { addTrialGuard } from '../support/trial-rule.ts';
@@ -74,7 +75,7 @@ describe('a review', () => {
       const params = { connectionId, ...plan, accepts, previewId: job.jobId, nodesPerSecondMax: null };
       return simulation.awaitJob(await simulation.call('jobs.write', params));
     }
-    return { list, apply, applyAccepting };
+    return { simulation, list, apply, applyAccepting };
   }
 
   const READ_AND_ADMIN = 'world:anyone:ra';
@@ -93,6 +94,17 @@ describe('a review', () => {
     expect((await apply(new Set(['widened']))).job).toMatchObject({ accepts: ['widensAccess'], counts: { change: 1 } });
   });
 
+  test('is not stopped by a ClickHouse table that it leaves alone, and that changes afterwards', async () => {
+    const metadata = 'metadata format version: 1\n';
+    const { simulation, apply } = await review({
+      metadata: [metadata, OPEN_ACL_TEXT, metadata, OPEN_ACL_TEXT],
+      plain: ['new', OPEN_ACL_TEXT, 'old', OPEN_ACL_TEXT],
+    });
+    await simulation.run(simulation.other.setData('/to/metadata', encodeUtf8(`${metadata}altered`), -1));
+
+    expect((await apply(new Set(['plain']), 1)).job).toMatchObject({ state: 'done', counts: { change: 1 } });
+  });
+
   test('displays a hazard that no row shows, and then accepts it', async () => {
     stopAtEmptyValues();
     const { list, apply } = await review({ emptied: ['', OPEN_ACL_TEXT, 'old', OPEN_ACL_TEXT] });
@@ -102,6 +114,29 @@ describe('a review', () => {
     ]);
     expect((await apply(new Set(['emptied']))).job).toMatchObject({ accepts: ['emptyInput'], counts: { change: 1 } });
   });
+});
+
+test('a reviewed job reads no parents of its source, whose hazard the review has decided', async () => {
+  const simulation = await UndoSimulation.start();
+  const { connectionId, other } = simulation;
+  const only = Array.from({ length: 5 }, (_, n) => ({ path: `p${n}/new`, below: false }));
+  for (const root of ['/from', '/to']) await simulation.run(other.create(root, null));
+  for (const { path } of only) {
+    const parent = path.replace('/new', '');
+    for (const each of [parent, path]) await simulation.run(other.create(`/from/${each}`, null));
+    await simulation.run(
+      other.create(`/to/${parent}`, null, { acl: parseAclList(`${LOCAL_ACL_TEXT},world:anyone:r`) }),
+    );
+  }
+  const from = { kind: 'live', connectionId, path: '/from' } as const;
+  const work = { kind: 'write', from, connectionId, path: '/to', ...OVERWRITE, only } as const;
+  const { apply } = await previewForReview(simulation, work);
+
+  const reads = vi.spyOn(NodeReader.prototype, 'readMetadata');
+  onTestFinished(() => reads.mockRestore());
+  expect((await apply(new Set(only.map(({ path }) => path)))).job.counts.create).toBe(only.length);
+  // The walk itself reads each of them once.
+  expect(reads.mock.calls.filter(([path]) => path === '/from/p0')).toHaveLength(1);
 });
 
 describe('a stopped job of the window', () => {

@@ -1,6 +1,7 @@
 /**
- * Plans a job, asks about it, and applies it. A command does all three in one job. The console and the window plan in a
- * dry run, and apply in a second job that gets the user's consent, so that no session or watch stays open meanwhile.
+ * Plans a job, asks about it, and applies it. A command does all three in one job. The console plans in a dry run, and
+ * applies in a second job, so that no session or watch stays open during its question. The window's job has no plan of
+ * its own, because it brings the consent from its review.
  */
 
 import { MAX_REPEATED_PLANS } from '../model/export-consistency.ts';

@@ -33,15 +33,22 @@ export interface ImportPlacement extends WriteOptions {
 
 /** @throws UsageError BadOptions if the import would nest a subtree in itself, or delete what was never exported. */
 export async function validateImport(file: ValidatedExportFile, placement: ImportPlacement): Promise<void> {
-  const { below, target, removeExtra } = placement;
-  const { format, changes, isPartial, lacksUnreadable, excluded, exportedSubtree } = file.metadata;
+  const { below } = placement;
+  const { format, changes, isPartial } = file.metadata;
   if (changes === 'move' && below === '')
     throw new UsageError('BadOptions', jobMessages.importMoveArchive(MOVE_ARCHIVE_SUBTREES));
   if (isConfigFormat(format)) {
     if (file.nodes === 1) throw createBadExportError(0, configFileMessages.noKeys());
     if (isPartial && placement.trimLists) throw new UsageError('BadOptions', jobMessages.importPartial());
   } else if (format !== 'zooscope' && format !== 'dir' && below === '') await validateThirdPartyRoot(file, placement);
-  if (!removeExtra) return;
+
+  if (placement.removeExtra) await validateDeletions(file, placement);
+}
+
+/** A znode is extra only if the file could have had it. */
+async function validateDeletions(file: ValidatedExportFile, placement: ImportPlacement): Promise<void> {
+  const { below, target } = placement;
+  const { format, isPartial, lacksUnreadable, excluded, exportedSubtree } = file.metadata;
   if (exportedSubtree !== undefined && exportedSubtree !== below && isInRelativeSubtree(exportedSubtree, below)) {
     const rest = splitRelativePath(exportedSubtree).slice(splitRelativePath(below).length);
     throw createOutsideExportError(exportedSubtree, toAbsolutePath(target, rest.join('/')));
@@ -96,12 +103,17 @@ async function validateThirdPartyRoot(file: ValidatedExportFile, placement: Impo
   }
 
   if (!removeExtra || exportedSubtree !== undefined) return;
-  // The file does not say what was exported. It may be any znode on the chain that leads to the first branch.
+  const subtree = guessExportedSubtree(format, paths);
+  if (subtree !== '') throw createOutsideExportError(subtree, toAbsolutePath(target, subtree));
+}
+
+/** The file does not say what was exported. It may be any znode on the chain that leads to the first branch. */
+function guessExportedSubtree(format: ExportFileMetadata['format'], paths: readonly string[]): string {
+  if (format === 'zoonavigator') return paths[1] ?? '';
+
   const last = paths.at(-1) ?? '';
   const branch = paths.findIndex((path) => !isInRelativeSubtree(last, path));
-  const common = paths[branch < 0 ? Math.max(1, paths.length - 2) : branch - 1] ?? '';
-  const subtree = format === 'zoonavigator' ? (paths[1] ?? '') : common;
-  if (subtree !== '') throw createOutsideExportError(subtree, toAbsolutePath(target, subtree));
+  return paths[branch < 0 ? Math.max(1, paths.length - 2) : branch - 1] ?? '';
 }
 
 /** Keeps the data of a znode whose folder has no data file. A review lets the user choose to erase it. */

@@ -344,7 +344,7 @@ export class SequenceCounterCopier {
 
   /** Returns whether the job will try to keep the counter, because it has created the znode or filled its queue. */
   #scheduleAdvance(pair: CounterPair): boolean {
-    const { source, children, acl, isCreated } = pair;
+    const { source, children, isCreated } = pair;
     if (this.#created === null || !this.#isKnown || !pair.isSourceExact || isEmptyContainer(pair)) return false;
 
     const counter = { ...this.#describeParent(pair), source, target: isCreated ? children : (pair.target ?? source) };
@@ -361,15 +361,19 @@ export class SequenceCounterCopier {
     const isRequired = isCounterRequired(counter);
     if (isRequired) this.#markRequired(counter.path);
 
-    const { options } = this.#run;
-    // A real run asks the server, which may ignore ACLs.
-    if (isCreated && options.dryRun && options.acl && acl !== null && mayAdvanceCounter(acl, session) === false) {
-      const hasTemporaryAcl = children > 0 && getSessionPermissions(acl, session).create === false;
-      if (!isRequired || !hasTemporaryAcl) return false;
-    }
+    if (this.#predictsDenial(pair, isRequired, session)) return false;
 
     this.#keeper.add(counter);
     return true;
+  }
+
+  /** Whether a dry run expects the ACL of a new znode to forbid the steps. A real run asks the server, which may ignore ACLs. */
+  #predictsDenial({ isCreated, acl, children }: CounterPair, isRequired: boolean, session: SessionIdentities): boolean {
+    const { options } = this.#run;
+    if (!isCreated || !options.dryRun || !options.acl || acl === null) return false;
+
+    const hasTemporaryAcl = children > 0 && getSessionPermissions(acl, session).create === false;
+    return mayAdvanceCounter(acl, session) === false && !(isRequired && hasTemporaryAcl);
   }
 
   /** A copy advances an existing queue only if that could not take new entries. A move must not lose any number. */

@@ -17,10 +17,16 @@ import type { WriteRule } from '../write/step.ts';
 import { guardTableVersions } from '../write/table-versions.ts';
 import { guardExposingUpdates, guardRenamedValues, guardSubstituteAcls } from '../write/unstated-acls.ts';
 import { guardUnwritableTargets } from '../write/unwritable-targets.ts';
-import type { CopyPass } from './copy-pass.ts';
+import { isReviewed, type CopyPass } from './copy-pass.ts';
 
 /** Creates a rule for one pass, which may keep a state. It returns undefined if the pass does not need the rule. */
 type RuleFactory = (pass: CopyPass) => WriteRule | undefined;
+
+/** This guard must also see the writes that a review leaves out, so it only warns in a job that the review has decided. */
+function guardTables(pass: CopyPass): WriteRule {
+  const raise = isReviewed(pass) ? () => true : pass.raise;
+  return guardTableVersions(raise, (current) => pass.counters.raisesVersion(current));
+}
 
 /**
  * Each rule sees the step as the ones above it have left it. `writeSubtree` appends the rule for the writes that the
@@ -40,8 +46,7 @@ export const COPY_RULES: readonly RuleFactory[] = [
   () => skipUncopiableParts,
   ({ isListed }) => isListed && limitToListed(isListed),
   ({ createJobRule }) => createJobRule?.(),
-  // This guard also sees the writes that a review leaves out.
-  ({ raise, counters }) => guardTableVersions(raise, (current) => counters.raisesVersion(current)),
+  guardTables,
   limitToSelection,
 
   // What the stages have found in a value

@@ -66,10 +66,12 @@ function createListTest(context: PassOptions & RuleContext): CopyPass['isListed'
 
 function createWideningGuard(context: RuleContext): WideningGuard | undefined {
   const { run, opened, mappings, copiesAcls, session, raise } = context;
-  if (!copiesAcls || (run.hazards.accepts('widensAccess') && run.hazards.accepts('opensParent'))) return undefined;
+  // The token of a new znode says whether the review has shown it as wider than its parent.
+  const checksCreates = !run.hazards.accepts('opensParent') && !isReviewed(context);
+  if (!copiesAcls || (run.hazards.accepts('widensAccess') && !checksCreates)) return undefined;
 
   const readLimit = (path: string) => readSourceParentLimit(run, context, opened, toSourcePath(mappings, path));
-  return new WideningGuard({ raise, session, readSourceParentLimit: readLimit });
+  return new WideningGuard({ raise, session, readSourceParentLimit: checksCreates ? readLimit : null });
 }
 
 function createDenialPredictor(context: RuleContext): DeniedWritePredictor | undefined {

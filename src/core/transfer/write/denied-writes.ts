@@ -154,21 +154,25 @@ export class DeniedWritePredictor {
     return wanted === null || this.#denies(current, 'admin') ? [current] : [current, wanted];
   }
 
-  #findMissingPermission(
-    { action, differences, want }: ZnodeStep,
-    entry: ZnodeRecordOrSkippedEntry,
-  ): WritePermission | null {
+  #findMissingPermission(step: ZnodeStep, entry: ZnodeRecordOrSkippedEntry): WritePermission | null {
+    const { action, differences, want } = step;
     if (action === 'remove') return this.#isDeniedByParent(entry, 'delete') ? 'delete' : null;
+
     const current = asNodeRecord(entry)?.acl ?? null;
     if (action !== 'change' || current === null) return null;
+
     const wanted = differences.includes('acl') ? (want?.acl ?? null) : null;
     const setsAclFirst = wanted !== null && (!differences.includes('data') || aclExposesData(current, wanted));
     if (setsAclFirst) return this.#denies(current, 'admin') ? 'admin' : null;
-    if (!this.#denies(current, 'write')) return null;
-    // The job retries the data under the new ACL, unless that ACL must wait for the znode's children.
-    if (wanted === null || this.#denies(current, 'admin') || this.#denies(wanted, 'write')) return 'write';
-    const hasChildren = (asNodeRecord(entry)?.stat?.numChildren ?? 0) + (want?.stat?.numChildren ?? 0) > 0;
-    return hasChildren && blocksWritesToChildren(current, wanted, this.#session) ? 'write' : null;
+    return this.#denies(current, 'write') && !this.#canWriteUnderNewAcl(step, current, wanted) ? 'write' : null;
+  }
+
+  /** The job retries the data under the new ACL, unless that ACL must wait for the znode's children. */
+  #canWriteUnderNewAcl({ target, want }: ZnodeStep, current: readonly Acl[], wanted: KnownAcl): boolean {
+    if (wanted === null || this.#denies(current, 'admin') || this.#denies(wanted, 'write')) return false;
+
+    const hasChildren = (asNodeRecord(target)?.stat?.numChildren ?? 0) + (want?.stat?.numChildren ?? 0) > 0;
+    return !hasChildren || !blocksWritesToChildren(current, wanted, this.#session);
   }
 
   #denies(acl: KnownAcl, permission: WritePermission): boolean {

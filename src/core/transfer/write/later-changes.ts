@@ -12,6 +12,7 @@ import type { LiveSubtreeRef } from '../api.ts';
 import type { OpenedSubtree } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import type { ZnodeEntryStream } from '../walk/pairs.ts';
 import { skipZnode, type WriteRule } from './step.ts';
 
 const MAX_COMPARED_ZNODES = 8;
@@ -38,17 +39,26 @@ export async function findOwnExportZxid(
   // The znodes that one multi creates have the same czxid and ctime, so these say nothing about the path.
   if (!isSamePath && path !== to.path) return null;
 
-  for await (const batch of source.read(null)) {
-    const matches = batch
-      .slice(0, MAX_COMPARED_ZNODES)
-      .map(async (entry) => isSameZnode(getStat(entry), await readStat(toAbsolutePath(to.path, entry.path))));
-    if ((await Promise.all(matches)).includes(true)) return zxid;
-    if (batch.length > 0) break;
-  }
+  if (await hasExportedZnode(source.read(null), (relative) => readStat(toAbsolutePath(to.path, relative)))) return zxid;
 
   // The whole subtree may have been deleted. Its parent has then changed since the export, unlike on a rebuilt ensemble.
   if (!isSamePath || !includesServer(servers, server ?? '')) return null;
   return ((await readStat(getParentPath(to.path) ?? '/'))?.pzxid ?? 0n) > zxid ? zxid : null;
+}
+
+/** Whether one of the first exported znodes is still in the target. */
+async function hasExportedZnode(
+  entries: ZnodeEntryStream,
+  readStat: (relative: string) => Promise<Stat | null | undefined>,
+): Promise<boolean> {
+  for await (const batch of entries) {
+    const first = batch.slice(0, MAX_COMPARED_ZNODES);
+    const matches = await Promise.all(
+      first.map(async (entry) => isSameZnode(getStat(entry), await readStat(entry.path))),
+    );
+    if (matches.length > 0) return matches.includes(true);
+  }
+  return false;
 }
 
 /** The root starts with the child /zookeeper, which no transaction has created, and therefore with the cversion -1. */

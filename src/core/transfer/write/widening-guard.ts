@@ -17,11 +17,13 @@ import { getStatedAcl } from './acl-rules.ts';
 import { getProtectedPerms, type AncestorAclTracker } from './ancestor-acls.ts';
 import type { WriteRule, ZnodeStep } from './step.ts';
 
+type ReadParentLimitFn = (path: string) => Promise<number>;
+
 interface WideningGuardOptions {
   readonly raise: RaiseHazardFn;
   readonly session: SessionIdentities;
-  /** Reads the `getPublicPermsLimit` of a znode's parent in the source. */
-  readonly readSourceParentLimit: (path: string) => Promise<number>;
+  /** Reads the `getPublicPermsLimit` of a znode's parent in the source. It is null if new znodes need no check. */
+  readonly readSourceParentLimit: ReadParentLimitFn | null;
 }
 
 /** Follows a depth-first walk. All paths are relative to the target's root. */
@@ -56,6 +58,9 @@ export class WideningGuard {
 
   /** Finds the source's parents of the next pairs. Call it after `ancestors.prepare`. */
   async prepare(pairs: readonly ZnodeEntryPair[], ancestors: AncestorAclTracker): Promise<void> {
+    const { readSourceParentLimit: readLimit } = this.#options;
+    if (readLimit === null) return;
+
     const stack = this.#sourceAncestors;
     const lookups: Promise<void>[] = [];
 
@@ -72,14 +77,14 @@ export class WideningGuard {
       const perms = getPublicPerms(acl);
       if (parent?.path === getRelativeParent(path)) this.#candidates.set(source, perms & parent.limit);
       else if ((perms & getProtectedPerms(ancestors.findParent(path))) !== 0)
-        lookups.push(this.#lookUpParent(path, source, perms));
+        lookups.push(this.#lookUpParent(readLimit, path, source, perms));
     }
     await Promise.all(lookups);
   }
 
-  async #lookUpParent(path: string, source: NodeRecord, perms: number): Promise<void> {
+  async #lookUpParent(readLimit: ReadParentLimitFn, path: string, source: NodeRecord, perms: number): Promise<void> {
     const parent = getRelativeParent(path);
-    const limit = this.#loadedParents.get(parent) ?? this.#options.readSourceParentLimit(path);
+    const limit = this.#loadedParents.get(parent) ?? readLimit(path);
     this.#loadedParents.set(parent, limit);
     this.#candidates.set(source, perms & (await limit));
   }

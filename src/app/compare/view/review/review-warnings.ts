@@ -34,7 +34,10 @@ export function listReviewWarnings(
     const isOfKind = (each: JobWarning): boolean => each.kind === kind;
     const hazard = job.hazards?.find(isOfKind);
     if (hazard !== undefined) return hazard;
-    if (isCut || WHOLE_JOB_WARNINGS.includes(kind)) return job.warnings?.find(isOfKind) ?? [];
+
+    const ofJob = job.warnings?.find(isOfKind);
+    if (WHOLE_JOB_WARNINGS.includes(kind)) return ofJob ?? [];
+    if (isCut && ofJob !== undefined) return ofJob;
 
     const rows = selectedRows.filter((row) => row.warnings?.includes(kind));
     const paths = rows.slice(0, MAX_WARNING_PATHS).map(({ path }) => toAbsolutePath(root, path));

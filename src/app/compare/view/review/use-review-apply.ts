@@ -49,6 +49,7 @@ function changesFewValues({ preview, copiesOnlySettings }: PreviewState): boolea
     (isRestoreJobSpec(work) || copiesOnlySettings?.() === true) &&
     !isCut &&
     !work.keepCounters &&
+    !job.hazards?.length &&
     (job.warnings ?? []).every(({ kind }) => isUncomparedKind(kind) || kind === 'lacksUnreadable') &&
     writes.length <= MAX_VALUES_WITHOUT_NAME &&
     writes.every(({ action, review }) => action === 'change' && review?.acl === undefined)
@@ -60,7 +61,9 @@ function copiesOneLeaf({ preview }: PreviewState): boolean {
   if (preview.value === null) return false;
   const { work, job, rows } = preview.value;
   const createsOneZnode = rows.length === 1 && rows[0]?.action === 'create' && job.counts.same === 0;
-  const hasWarning = Boolean(job.warnings?.length || job.denials?.length || job.counters?.behind.count);
+  const hasWarning = Boolean(
+    job.warnings?.length || job.hazards?.length || job.denials?.length || job.counters?.behind.count,
+  );
   return getReviewKind(work) === 'copy' && createsOneZnode && !hasWarning && !work.keepCounters;
 }
 

@@ -136,7 +136,8 @@ function usePartialWrites(list: DifferenceRows, getListing: () => ReviewListing 
       const unplanned = planning.isReady.value ? ({ ...row, action: 'leave', reason: 'changed' } as const) : row;
       return planning.byPath.value.get(row.path) ?? unplanned;
     });
-    return { ...listing, rows, work: { ...listing.work, parts: parts.value } };
+    const hazards = [...(listing.job.hazards ?? []), ...(planning.plan.value?.job.hazards ?? [])];
+    return { ...listing, rows, job: { ...listing.job, hazards }, work: { ...listing.work, parts: parts.value } };
   });
 
   return { planning, preview };
