@@ -3,7 +3,7 @@
 import { defineMessages } from '../base/keyed-message.ts';
 
 export const planMessages = defineMessages('plan', {
-  invalid: '{file} is not a valid plan: {problem}. Save the plan again',
+  invalid: '{file} is not a valid plan (line {line}): {problem}. Save the plan again',
   notPlan: '{file} is not a plan that Zooscope has saved',
   truncated: '{file} is incomplete, because its last line is missing. Save the plan again',
   tooLarge: 'a plan holds at most {znodes} znodes and {size} of text. Split the change into several plans',
@@ -18,17 +18,23 @@ export const planMessages = defineMessages('plan', {
   needsFileSource: 'the plan imports a file or folder ({planned}), and does not copy from an ensemble',
 
   differs: 'the job is no longer what the plan shows, so nothing was written. Save a new plan, and have it reviewed:',
+  cannotApply: 'the plan cannot be applied with these options and this login, so nothing was written:',
   targetChanged: 'it has changed since the plan was saved (then: {planned}; now: {now})',
   sourceChanged: 'its source has changed since the plan was saved (then: {planned}; now: {now})',
   missing: 'missing',
-  notWritten: 'the job would not write it, but it does not have the result that the plan shows',
-  skipped: 'the job cannot write it ({reason})',
+  notWritten: 'the source no longer has this change',
+  skipped: 'it cannot be written: {reason}',
   otherAction: 'the plan says "{planned}", but the job would {now} it',
   otherSettings: 'the change of {keys} is not the one that the plan shows',
   otherValue: 'the change of its value is not the one that the plan shows',
-  otherAcl: 'the plan shows the ACL {planned}, but the job would write {now}',
+  otherAcl: 'the plan shows the ACL {planned}, but the job would write {now}.',
+  needsAclOption: 'Choose the ACL of new znodes as when the plan was saved, such as with the same --acl.',
+  needsAdmin: 'Its digest hashes are hidden, so add credentials with ADMIN permission on the source.',
   otherMode: 'the plan shows the mode {planned}, but the job would create it as {now}',
   unchangedAcl: '(unchanged)',
+  unlistedCreate: 'the source has it and the target does not, but the plan does not create it',
+  unlistedUpdate: 'its source has changed, but the plan does not update it',
+  unlistedDeletion: 'the source no longer has it, but the plan does not delete it',
   unlistedParent: 'this parent is missing, and the plan does not list it',
   more: 'and {n} more',
 });

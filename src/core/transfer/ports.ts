@@ -72,6 +72,7 @@ export interface ExportFolderContent {
     readonly data: Uint8Array | null;
     readonly isStray: boolean;
     readonly hasGitLineEndings?: boolean;
+    readonly hasLocalCrlf?: boolean;
   }[];
   /** Whether the export that wrote the folder omitted znodes. */
   readonly isPartial: boolean;

@@ -51,6 +51,8 @@ export interface NodeRecord extends ZnodeKindAndTtl {
   readonly isStray?: true;
   /** Set for a file in a folder if git gives it its line endings, whichever ones were committed. */
   readonly hasGitLineEndings?: true;
+  /** Set if those are CRLF only because of this machine's settings, so that another checkout has LF. */
+  readonly hasLocalCrlf?: true;
   /** Set for a key that Spring would read differently from its configuration file, such as `010` or `no`. */
   readonly isConvertedBySpring?: true;
   /** Why a key of a configuration file cannot be stored. A job must exclude it. */
@@ -139,7 +141,7 @@ const haveSameData = (a: NodeRecord, b: NodeRecord): boolean =>
   isSameNodeData(a.data, b.data) ||
   ((a.hasGitLineEndings ?? b.hasGitLineEndings) === true && isSameWithoutCr(a.data, b.data));
 
-const removeCrBeforeLf = (data: Uint8Array): Uint8Array =>
+export const removeCrBeforeLf = (data: Uint8Array): Uint8Array =>
   data.filter((byte, at) => byte !== 13 || data[at + 1] !== 10);
 
 /** Whether two values differ at most in having CRLF or LF as their line endings. */

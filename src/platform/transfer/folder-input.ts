@@ -216,7 +216,8 @@ class FolderReader {
   #add(path: string, data: Uint8Array | null, rules: GitRules | null, fileName: string): { isStray: boolean } {
     const isStray = rules === null;
     const hasGitLineEndings = data !== null && rules?.explainsLineEndings(fileName, data) === true;
-    const node = { path, data, isStray, ...(hasGitLineEndings && { hasGitLineEndings }) };
+    const lineEndings = hasGitLineEndings && { hasGitLineEndings, hasLocalCrlf: rules.hasLocalCrlf(fileName) };
+    const node = { path, data, isStray, ...lineEndings };
     this.#count(ENTRY_BYTES + path.length, isStray);
     this.#onNodes(this.#nodes.push(node));
     return node;

@@ -94,6 +94,9 @@ interface Position {
   readonly config: ReadonlyMap<string, string>;
 }
 
+const findEol = (attributes: readonly string[]): string | undefined =>
+  /^eol=(.*)/.exec(attributes.findLast((value) => /^[-!]?eol\b/.test(value)) ?? '')?.[1];
+
 const LITTER = new Patterns(LITTER_PATTERNS);
 
 /** The rules that apply to the entries of one folder. */
@@ -168,14 +171,24 @@ export class GitRules {
     return this.#getCheckoutLineEnding(name, isBinary) === (hasLf ? 'lf' : 'crlf') && !this.isIgnored(name, false);
   }
 
-  /** Returns null if git does not convert the file. */
-  #getCheckoutLineEnding(name: string, isBinary: boolean): 'lf' | 'crlf' | null {
-    const { names, layers, config } = this.#at;
-    const values = layers.flatMap(({ depth, attributes }) =>
+  /** Whether a text file gets CRLF from this machine's settings, and not from an attribute that every checkout has. */
+  hasLocalCrlf(name: string): boolean {
+    return this.#getCheckoutLineEnding(name, false) === 'crlf' && findEol(this.#listAttributes(name)) === undefined;
+  }
+
+  #listAttributes(name: string): string[] {
+    const { names, layers } = this.#at;
+    return layers.flatMap(({ depth, attributes }) =>
       attributes.flatMap(({ pattern, values }) => (pattern.test([...names.slice(depth), name], false) ? values : [])),
     );
+  }
+
+  /** Returns null if git does not convert the file. */
+  #getCheckoutLineEnding(name: string, isBinary: boolean): 'lf' | 'crlf' | null {
+    const { config } = this.#at;
+    const values = this.#listAttributes(name);
     const text = values.findLast((value) => /^([-!]?text(=auto)?|binary)$/.test(value)) ?? '!text';
-    const eol = /^eol=(.*)/.exec(values.findLast((value) => /^[-!]?eol\b/.test(value)) ?? '')?.[1];
+    const eol = findEol(values);
     const setting = config.get('autocrlf')?.toLowerCase() ?? '';
     const autoEol = /^(true|yes|on|1)$/.test(setting) ? 'crlf' : setting === 'input' ? 'lf' : undefined;
     const isForced = text === 'text' || (text === '!text' && eol !== undefined);

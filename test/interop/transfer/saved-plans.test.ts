@@ -2,7 +2,7 @@
 
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { toDigestId } from '../../sim/review/model.ts';
 import { parseAclList } from '../../sim/undo/choices.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
@@ -122,9 +122,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'saved plans', () => {
       [plan.replace("new: '20'", "new: '11'"), /app\.yml: the change of db\.pool is not the one/],
       [plan.replace('+ 1: on', '+ 1: of'), /flag: the change of its value/],
       [plan.replace('world:anyone:cdrwa', 'world:anyone:r'), /new: the plan shows the ACL world:anyone:r,/],
-      [plan.replace('removeExtra: true', 'removeExtra: false'), /old: the job would not write it/],
-      [plan.replace("new: '20'", "new: '11'\n        new: '20'"), /not a valid plan: duplicate/],
-      [plan.replace('policy:', 'accept: [widensAccess]\npolicy:'), /not a valid plan: accept/],
+      [plan.replace('removeExtra: true', 'removeExtra: false'), /old: the source no longer has this change/],
+      [plan.replace("new: '20'", "new: '11'\n        new: '20'"), /not a valid plan \(line \d+\): duplicate/],
+      [plan.replace('policy:', 'accept: [widensAccess]\npolicy:'), /not a valid plan \(line \d+\): accept/],
       [plan.slice(0, plan.indexOf('    action: delete')), /is incomplete/],
       [plan.replace('zooscopePlan: 1', 'zooscopePlan: 2'), /newer/],
     ];
@@ -137,7 +137,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'saved plans', () => {
     expect((await expectExit(2, apply(...command.slice(0, 2), ...at('/other')))).err).toContain('is for the target');
     checkOut({ ...files, 'app.yml': yaml(10, 'a'), flag: 'maybe' });
     expect((await expectExit(2, apply(...command))).err).toMatch(
-      /app\.yml: the job would not write.*flag: the change/s,
+      /app\.yml: the source no longer has.*flag: the change/s,
     );
     checkOut(files);
     await set('shop/flag', 'off');
@@ -176,6 +176,116 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'saved plans', () => {
     expect(patch).toContain('  - db.pool: 20\n  + db.pool: 10\n  - db.password: ••••••');
     await expectExit(0, undo);
     expect(await readValues()).toEqual(before);
+  });
+
+  describe('a plan that lacks a later change of its files', () => {
+    const FILES = { 'a.yml': yaml(20, 'a'), 'b.yml': yaml(1, 'b'), c: 'c' };
+    const LATER = [
+      ['an edit', { ...FILES, 'b.yml': yaml(2, 'b') }, 'b.yml: its source has changed'],
+      ['a new file', { ...FILES, d: 'd' }, 'd: the source has it and the target does not'],
+      ['a removed file', { 'a.yml': FILES['a.yml'], 'b.yml': FILES['b.yml'] }, 'c: the source no longer has it'],
+    ] as const;
+
+    async function saveFirstPlan(): Promise<void> {
+      await create({ shop: '', 'shop/a.yml': yaml(10, 'a'), 'shop/b.yml': yaml(1, 'b'), 'shop/c': 'c' });
+      await expectExit(0, save(...checkOut(FILES), ...MIRROR));
+    }
+
+    test.each(LATER)('writes nothing after %s, also once it is applied', async (_, files, difference) => {
+      await saveFirstPlan();
+      const before = await readValues();
+      expect((await expectExit(2, apply(...checkOut(files)))).err).toContain(difference);
+      expect(await readValues()).toEqual(before);
+
+      await expectExit(0, apply(...checkOut(FILES)));
+      await expectExit(0, apply(...checkOut(FILES)));
+      expect((await expectExit(2, apply(...checkOut(files)))).err).toContain(difference);
+    });
+
+    test('applies if it has no zxid, as one of rc.10', async () => {
+      await saveFirstPlan();
+      writeFileSync(planFile(), readPlan().replace(/^targetZxid: .*\n/m, ''));
+      await expectExit(0, apply(...checkOut(LATER[0][1])));
+      expect(await readValues()).toMatchObject({ 'shop/a.yml': yaml(20, 'a'), 'shop/b.yml': yaml(1, 'b') });
+    });
+
+    test('applies if its source is an ensemble', async () => {
+      await create({ a: '', 'a/x': 'new', 'a/y': 'same', b: '', 'b/x': 'old', 'b/y': 'same' });
+      const command = ['copy', ...at('/a'), ...at('/b')];
+      await expectExit(0, save(...command, ...MIRROR));
+      await set('a/y', 'later');
+      await expectExit(0, apply(...command));
+      expect(await readValues()).toMatchObject({ 'b/x': 'new', 'b/y': 'same' });
+    });
+  });
+
+  test('a plan applies if an excluded znode keeps its extra parent', async () => {
+    await create({ shop: '', 'shop/flag': 'off', 'shop/extra': '', 'shop/extra/lock': 'x' });
+    const command = checkOut({ flag: 'on' });
+    await expectExit(0, save(...command, ...MIRROR, '--exclude', '/extra/lock'));
+    expect(readPlan()).toContain('targetZxid');
+    await expectExit(0, apply(...command));
+    expect(await readValues()).toEqual({ shop: '', 'shop/flag': 'on', 'shop/extra': '', 'shop/extra/lock': 'x' });
+  });
+
+  test('saving refuses what applying would, and prints the command that applies the plan', async () => {
+    await create({ shop: '', 'shop/1': '', 'shop/2': '', 'shop/3': '' }, `${SHOP_ACL},${toDigestId('ops:two')}:cdrwa`);
+    const command = checkOut({ 1: '', 2: '', 3: '', 'new file': 'x' });
+    const refused = await expectExit(1, save(...command, ...MIRROR), READER);
+    expect([refused.all, existsSync(planFile())]).toEqual([expect.stringMatching(/--acl.*--inherit-acl/), false]);
+
+    const stated = await expectExit(0, save(...command, '--policy=overwrite', `--acl=${SHOP_ACL}`), READER);
+    expect(stated.err).toContain(`--acl ACL --plan ${planFile()}\n`);
+    expect(stated.err).not.toContain(toDigestId('app:one'));
+    const { err } = await expectExit(2, apply(...command));
+    expect(err).toContain('State its ACL with --acl');
+    expect(err).not.toContain('Save a new plan');
+
+    const inherited = await expectExit(0, save(...command, ...MIRROR, '--inherit-acl', '--auth', 'digest:app:one'));
+    const printed = /^ {2}(zooscope .*)$/m.exec(inherited.err)![1]!;
+    expect(printed).not.toContain('digest:');
+    const applied = await runShell(printed, world.home, { ZOOSCOPE_AUTH: 'digest:ops:two' });
+    expect(applied, applied.err).toMatchObject({ code: 0 });
+    expect(await readValues()).toHaveProperty(['shop/new file'], 'x');
+  });
+
+  test('the printed command has the options that the hazards of the plan need', async () => {
+    await create({ shop: '', 'shop/flag': 'off', 'shop/1': '', 'shop/2': '', 'shop/3': '' });
+    const { err } = await expectExit(0, save(...checkOut({ flag: 'on' }), ...OVERWRITE, '--remove-extra'));
+    expect(await runShell(/^ {2}(zooscope .* --yes .*)$/m.exec(err)![1]!, world.home)).toMatchObject({ code: 0 });
+    expect(await readValues()).toEqual({ shop: '', 'shop/flag': 'on' });
+  });
+
+  test.each([
+    ['core.autocrlf', 'git config core.autocrlf true', '\n'],
+    ['an attribute', "echo '* text eol=crlf' > .gitattributes; git add .; git commit -qm Attribute", '\r\n'],
+  ])('a trimmed plan from a checkout with CRLF by %s applies in a clone', async (_, configure, ending) => {
+    const text = (pool: number): string => `# Pool\n\n${yaml(pool, 'a')}note: |\n  ${pool} \n\n  end\n`;
+    await create({ shop: '', 'shop/app.yml': text(10), 'shop/same': 'one\ntwo\n' });
+    const files = { 'app.yml': text(20), same: 'one\ntwo\n', 'new.txt': 'one\n\n \nend \n' };
+    checkOut(files);
+    const command = `zooscope import config ${at('/shop').join(' ')}`;
+
+    const saved = await runShell(
+      `mkdir windows; mv config windows; cd windows; git init -q; git add .; git commit -qm First; ${configure}
+      rm -r config; git checkout -q .; grep -q $'\\r' config/same
+      ${command} --policy overwrite --save-plan ../release.plan`,
+      world.home,
+    );
+    expect(saved, saved.err).toMatchObject({ code: 0 });
+    expect(readPlan()).not.toMatch(/[ \t]$/m);
+
+    const applied = await runShell(`git clone -q windows ci; cd ci; ${command} --plan ../release.plan`, world.home);
+    expect(applied, applied.err).toMatchObject({ code: 0 });
+    const deployed = {
+      shop: '',
+      'shop/app.yml': text(20).replaceAll('\n', ending),
+      'shop/new.txt': files['new.txt'].replaceAll('\n', ending),
+      'shop/same': files.same,
+    };
+    expect(await readValues()).toEqual(deployed);
+    expect(await runShell(`cd windows; ${command} --plan ../release.plan`, world.home)).toMatchObject({ code: 0 });
+    expect(await readValues()).toEqual(deployed);
   });
 
   test('a later release does not count as the result of an earlier plan', async () => {

@@ -24,7 +24,7 @@ export async function readExportFolder(
   invariant(folder !== undefined, 'the input is not a folder');
   const { nodes, isPartial, excluded, strays } = await folder.read(onNodes);
   const sorter = new ExportNodeSorter(tools);
-  for (const { path, data, isStray, hasGitLineEndings } of nodes) {
+  for (const { path, data, isStray, hasGitLineEndings, hasLocalCrlf } of nodes) {
     // Solr stores in the root of a configset whether it is trusted, and its own upload keeps that data.
     const record =
       path === '' && data === null
@@ -35,6 +35,7 @@ export async function readExportFolder(
         ...record,
         ...(isStray && { isStray }),
         ...(hasGitLineEndings && { hasGitLineEndings }),
+        ...(hasLocalCrlf && { hasLocalCrlf }),
         ...(data === null && { lacksData: true }),
       },
       line: 0,

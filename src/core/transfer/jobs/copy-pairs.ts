@@ -97,7 +97,7 @@ function needsTargetAcls(pass: CopyPass): boolean {
 
 /** Lists the old and the new settings, if the pass prints them, saves them, or compares them with a saved plan. */
 function createPatchStage({ run, patch, savedPlan, recorder, isListed }: CopyPass): ValueStage | undefined {
-  const compareValues = patch ?? (savedPlan ?? recorder)?.compareValues;
+  const compareValues = (savedPlan ?? recorder)?.compareValues ?? patch;
   if (compareValues === undefined || !run.options.dryRun) return undefined;
 
   return function* (change) {

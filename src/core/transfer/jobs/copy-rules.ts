@@ -22,6 +22,11 @@ import type { CopyPass } from './copy-pass.ts';
 /** Creates a rule for one pass, which may keep a state. It returns undefined if the pass does not need the rule. */
 type RuleFactory = (pass: CopyPass) => WriteRule | undefined;
 
+function limitToSavedPlan(pass: CopyPass): WriteRule | undefined {
+  const { isListed, savedPlan } = pass;
+  return isListed && limitToListed((step) => isListed(step.path) || savedPlan?.isOutdatedBy(pass, step) === true);
+}
+
 /**
  * Each rule sees the step as the ones above it have left it. `writeSubtree` appends the rule for the writes that the
  * job will not get to make, and `executeWritePlan` the one for the znodes that an undo could not restore.
@@ -38,7 +43,7 @@ export const COPY_RULES: readonly RuleFactory[] = [
 
   // Which writes belong to the job. The later groups raise no hazard for a write that is dropped here.
   () => skipUncopiableParts,
-  ({ isListed }) => isListed && limitToListed(isListed),
+  limitToSavedPlan,
   ({ createJobRule }) => createJobRule?.(),
   // This guard also sees the writes that a review leaves out.
   ({ raise, counters }) => guardTableVersions(raise, (current) => counters.raisesVersion(current)),

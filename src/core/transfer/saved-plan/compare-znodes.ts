@@ -96,10 +96,17 @@ function hasPlannedAcl({ acl }: PlannedZnode, target: NodeRecord): boolean {
   return entries === undefined || matchesRequestedAcl(entries, maskDigestHashes(target.acl ?? []));
 }
 
+/** Without its line break, a line may end with a space. Only one that follows some text belongs to the value. */
+const toLastLine = (line: string): string =>
+  line
+    .replace(FINAL_LINE_BREAK, '')
+    .replace(/^(\+ \d+:) $/, '$1')
+    .replace(/ $/, String.raw`\u0020`);
+
 function hasPlannedLines(planned: string, target: NodeRecord, znode: MaskedZnode): boolean {
   const present = new Set(formatLines(listLines(null, target.data, znode).lines ?? []));
   const added = planned.split('\n').filter((line) => line.startsWith('+'));
-  return added.every((line) => present.has(line.replace(FINAL_LINE_BREAK, '').replace(/ $/, String.raw`\u0020`)));
+  return added.every((line) => present.has(toLastLine(line)));
 }
 
 function hasPlannedSetting(setting: PlannedSetting, finder: FieldFinder, value: MaskableText): boolean {

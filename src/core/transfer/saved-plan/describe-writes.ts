@@ -13,6 +13,7 @@ import type { NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
 import type { CopySides } from '../write/rule-context.ts';
 import { changesValue, getShownAction, type ZnodeStep } from '../write/step.ts';
+import { escapeFinalSpaces, trimLines } from './plan-text.ts';
 import type { PlannedData, PlannedSetting, PlannedZnode } from './plan.ts';
 
 const ACTIONS: Partial<Record<ZnodeStep['action'], PlannedZnode['action']>> = {
@@ -37,7 +38,8 @@ export const formatVersion = (record: NodeRecord | null): string | undefined =>
 export const formatPlannedAcl = (acl: readonly Acl[]): string[] =>
   maskDigestHashes(acl).map((entry) => escapeValueForDisplay(formatAcl(entry)));
 
-export const escapeText = (text: string): string => text.split('\n').map(escapeValueForDisplay).join('\n');
+export const escapeText = (text: string): string =>
+  escapeFinalSpaces(text.split('\n').map(escapeValueForDisplay).join('\n'));
 
 export const toPlannedSetting = ({ key, document, a, b, secretDiffers }: ListedSetting): PlannedSetting => ({
   key: escapeValueForDisplay(key),
@@ -48,7 +50,7 @@ export const toPlannedSetting = ({ key, document, a, b, secretDiffers }: ListedS
 });
 
 export const formatLines = (lines: ListedLine[]): string[] =>
-  formatPatch({ lines }, PATCH_LABELS).map((line) => line.trimStart());
+  formatPatch({ lines }, PATCH_LABELS).map((line) => trimLines(line.trimStart()));
 
 /** The number of masked lines would tell the length of a key or a certificate. */
 function collapseMaskedLines(lines: readonly ListedLine[]): ListedLine[] {

@@ -15,7 +15,7 @@ const isHarmless = ({ action, reason }: ZnodeStep): boolean =>
   action === 'same' || (action === 'leave' && (reason === 'exists' || getSkipRule(reason).expected === 'always'));
 
 /** Reports each other znode that differs as skipped. */
-export function limitToListed(isListed: (path: string) => boolean): WriteRule {
+export function limitToListed(isListed: (step: ZnodeStep) => boolean): WriteRule {
   let uncreated: string | null = null;
 
   return (step) => {
@@ -24,12 +24,12 @@ export function limitToListed(isListed: (path: string) => boolean): WriteRule {
     const { path, action } = step;
     const lacksParent = uncreated !== null && isInRelativeSubtree(path, uncreated);
     // The comparison with the plan names a conflict, together with the other differences.
-    if (isListed(path) && !lacksParent) return { ...step, stops: false };
+    if (isListed(step) && !lacksParent) return { ...step, stops: false };
     // Without `want`, the planner does not even replace a temporary ACL.
     if (isHarmless(step)) return { ...step, want: null };
 
     if (action === 'create' && !lacksParent) uncreated = path;
-    const message = isListed(path) ? 'the plan does not list its missing parent' : UNLISTED_WRITES[action];
+    const message = isListed(step) ? 'the plan does not list its missing parent' : UNLISTED_WRITES[action];
     return skipZnode(step, 'notInPlan', message ?? step.message, false);
   };
 }

@@ -2,7 +2,7 @@
 
 import { areAclsEquivalent, maskDigestHashes } from '../../model/acl-comparison.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
-import type { NodeRecord } from '../record.ts';
+import { removeCrBeforeLf, type NodeRecord } from '../record.ts';
 import { copyStoredSettings } from '../values/copy-settings.ts';
 import { listSettings } from '../../values/fields/list-settings.ts';
 import { changesData, type ValueChange } from '../values/map-pairs.ts';
@@ -30,6 +30,14 @@ export function* copyListedSettings(
   return 'data' in copied ? copied.data : source;
 }
 
+/** Returns the change with the file as git stores it, so that a plan does not depend on its checkout. */
+export function withCommittedLineEndings(change: ValueChange): ValueChange {
+  const { b: source } = change;
+  return source?.hasLocalCrlf && source.data
+    ? { ...change, b: { ...source, data: removeCrBeforeLf(source.data) } }
+    : change;
+}
+
 export function* selectPlannedParts(
   planned: PlannedZnode,
   change: ValueChange,
@@ -37,7 +45,8 @@ export function* selectPlannedParts(
   isSecretPath: SecretPathTest,
 ): TimeSlicedTask<InspectedValue> {
   const { a: target, b: source } = change;
-  if (target === null || source === null) return {};
+  if (source === null) return {};
+  if (target === null) return { source };
 
   const copiesSettings = planned.onlyListedSettings === true && changesData(change);
   const wanted = copiesSettings

@@ -8,15 +8,18 @@ import { UsageError } from '../../model/errors.ts';
 import { isUnwritable } from '../../model/skip-reasons.ts';
 import { findPathViolation, isInSubtree } from '../../model/znode-path.ts';
 import { listMissingParents } from '../write/create-parents.ts';
-import { describeUnwritable } from '../write/node-reports.ts';
 import type { CopySides } from '../write/rule-context.ts';
 import type { StepReader } from '../write/show-steps.ts';
-import { isReported, type ReportedStep } from '../write/step.ts';
+import { isReported, isWrite, type ReportedStep, type ZnodeStep } from '../write/step.ts';
 import { compareVersions, compareWrites } from './compare-znodes.ts';
-import { describeStep, describeVersions, type PlannedVersions } from './describe-writes.ts';
+import { describeStep, describeVersions, toPlannedPath, type PlannedVersions } from './describe-writes.ts';
 import type { PlannedZnode, SavedPlan } from './plan.ts';
 
 const MAX_NAMED_DIFFERENCES = 20;
+const UNLISTED_MESSAGES: Partial<Record<ZnodeStep['action'], () => KeyedMessage>> = {
+  create: planMessages.unlistedCreate,
+  remove: planMessages.unlistedDeletion,
+};
 
 interface ListedZnodeState extends PlannedVersions {
   readonly hasResult: boolean;
@@ -29,6 +32,11 @@ export class PlanCheck {
   readonly #states = new Map<PlannedZnode, ListedZnodeState>();
   /** Null for a znode that is as the plan shows it. */
   readonly #verdicts = new Map<PlannedZnode, KeyedMessage | null>();
+  /** The number of verdicts that a new plan would get too. */
+  #obstacles = 0;
+  /** The first writes that the plan lacks, and the number of all. */
+  readonly #unlisted: KeyedMessage[] = [];
+  #unlistedCount = 0;
 
   constructor(job: CopySides, plan: SavedPlan, find: (relative: string) => PlannedZnode | undefined) {
     this.#job = job;
@@ -38,7 +46,7 @@ export class PlanCheck {
 
   readonly read: StepReader = (step) => {
     const planned = this.#find(step.path);
-    if (planned === undefined) return;
+    if (planned === undefined) return this.#noteUnlisted(step);
 
     const hasResult = step.findings.hasPlannedResult === true;
     this.#states.set(planned, { ...describeVersions(this.#job, step), hasResult });
@@ -47,16 +55,42 @@ export class PlanCheck {
       this.#verdicts.set(planned, this.#judge(planned, step));
   };
 
+  /** The job has skipped every unlisted write that does not make the plan outdated. */
+  #noteUnlisted(step: ZnodeStep): void {
+    if (!isWrite(step) && step.action !== 'fail') return;
+    if (this.#unlistedCount++ >= MAX_NAMED_DIFFERENCES) return;
+
+    const message = UNLISTED_MESSAGES[step.refusedAction ?? step.action] ?? planMessages.unlistedUpdate;
+    this.#unlisted.push(prefixMessage(toPlannedPath(this.#job, step.path), message()));
+  }
+
   #judge(planned: PlannedZnode, step: ReportedStep): KeyedMessage | null {
     if (step.action === 'same') return this.#judgeUnwritten(planned);
 
     // The hazard `writeFails` refuses a forbidden write with its explanation, unless the job would keep going.
     const write = describeStep(this.#job, step);
     const isRefusedAnyway = isUnwritable(step) && !this.#job.run.hazards.accepts('writeFails');
-    if (write !== null && (step.action !== 'fail' || isRefusedAnyway)) return compareWrites(planned, write);
+    if (write !== null && (step.action !== 'fail' || isRefusedAnyway)) return this.#judgeWrite(planned, write, step);
 
     const state = step.reason === 'unreadable' ? undefined : this.#states.get(planned);
-    return (state && compareVersions(planned, state)) ?? planMessages.skipped({ reason: describeUnwritable(step) });
+    const moved = state && compareVersions(planned, state);
+    return moved ?? this.#addObstacle(planMessages.skipped({ reason: step.message ?? step.reason ?? '' }));
+  }
+
+  /** The ACL of a new znode comes from the command and its login, and not from the plan. */
+  #judgeWrite(planned: PlannedZnode, write: PlannedZnode, { reason }: ZnodeStep): KeyedMessage | null {
+    const verdict = compareWrites(planned, write);
+    const differsOnlyInAcl =
+      write.action === 'create' && compareWrites(planned, { ...write, acl: planned.acl }) === null;
+    if (verdict === null || !differsOnlyInAcl) return verdict;
+
+    const advice = reason === 'aclMasked' ? planMessages.needsAdmin() : planMessages.needsAclOption();
+    return this.#addObstacle(joinMessages('space', [verdict, advice]));
+  }
+
+  #addObstacle(verdict: KeyedMessage): KeyedMessage {
+    this.#obstacles++;
+    return verdict;
   }
 
   /** Judges a znode that equals its source. */
@@ -86,18 +120,21 @@ export class PlanCheck {
       this.#verdicts.set(planned, await this.#judgeUnreported(planned));
     });
 
+    const parents = await this.#listUnlistedParents();
     const differences = [
-      ...(await this.#listUnlistedParents()).map((path) => prefixMessage(path, planMessages.unlistedParent())),
+      ...parents.map((path) => prefixMessage(path, planMessages.unlistedParent())),
       ...znodes.flatMap((planned) => {
         const verdict = this.#verdicts.get(planned);
         return verdict == null ? [] : [prefixMessage(planned.path, verdict)];
       }),
     ];
-    if (differences.length === 0) return;
+    const total = differences.length + this.#unlistedCount;
+    if (total === 0) return;
 
-    const n = differences.length - MAX_NAMED_DIFFERENCES;
-    const lines = [...differences.slice(0, MAX_NAMED_DIFFERENCES), ...(n > 0 ? [planMessages.more({ n })] : [])];
-    throw new UsageError('PlanMismatch', joinMessages('line', [planMessages.differs(), ...lines]));
+    const title = total === this.#obstacles ? planMessages.cannotApply() : planMessages.differs();
+    const named = [...differences, ...this.#unlisted].slice(0, MAX_NAMED_DIFFERENCES);
+    const more = total > named.length ? [planMessages.more({ n: total - named.length })] : [];
+    throw new UsageError('PlanMismatch', joinMessages('line', [title, ...named, ...more]));
   }
 
   async #listUnlistedParents(): Promise<string[]> {

@@ -50,6 +50,8 @@ export interface PlannedParts {
 }
 
 export interface PlannedZnode extends PlannedData, PlannedParts {
+  /** Set if only the saving checkout has CRLF in the file. The znode gets the LF that git stores. */
+  readonly lineEndings?: 'lf' | undefined;
   /** The absolute path in the target, as `escapeForDisplay` gives it. */
   readonly path: string;
   readonly action: 'create' | 'update' | 'delete';
@@ -76,6 +78,8 @@ export interface PlanOptions {
 export interface SavedPlan extends PlanOptions {
   readonly source: PlanSide;
   readonly target: PlanSide;
+  /** Set if the plan lists every write of a job from files. It is the target's zxid before the plan, in hex. */
+  readonly targetZxid?: string | undefined;
   readonly hazards?: readonly string[] | undefined;
   /** The missing ancestors of the target that the job creates. */
   readonly parents?: readonly string[] | undefined;

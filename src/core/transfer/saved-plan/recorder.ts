@@ -6,12 +6,15 @@ import type { HazardFinding, HazardKind } from '../../model/hazards.ts';
 import { escapeForDisplay } from '../../model/display-escape.ts';
 import { isUncomparedKind } from '../../model/job-warnings.ts';
 import { isMostOfTarget } from '../../model/mass-deletion.ts';
+import { formatHexId } from '../../model/zxid.ts';
 import type { JobResult, SelectedTransferZnode } from '../api.ts';
+import type { HazardGate } from '../hazard-gate.ts';
 import type { ValueComparer } from '../values/ports.ts';
-import type { CopySides } from '../write/rule-context.ts';
+import type { CopySides, RuleContext } from '../write/rule-context.ts';
 import type { StepReader } from '../write/show-steps.ts';
 import { isWrite, type ZnodeStep } from '../write/step.ts';
-import { describeStep } from './describe-writes.ts';
+import { describeStep, isLiveSource } from './describe-writes.ts';
+import { withCommittedLineEndings } from './part-selector.ts';
 import {
   createPlanTooLargeError,
   MAX_PLAN_LENGTH,
@@ -45,25 +48,43 @@ declare module '../api.ts' {
 }
 
 export class PlanRecorder {
-  readonly compareValues: ValueComparer;
   readonly selection: PlanSelection | undefined;
+  readonly #compareValues: ValueComparer;
   readonly #znodes: PlannedZnode[] = [];
   #sides: PlanSides | undefined;
+  /** It is undefined unless the source is a file, and the job covers all of it. */
+  #start: { readonly zxid: bigint; readonly hazards: HazardGate } | undefined;
   #length = 0;
 
   /** @param compareValues It must mask secrets, as that of `--patch` does. */
   constructor(compareValues: ValueComparer, selection?: PlanSelection) {
-    this.compareValues = compareValues;
+    this.#compareValues = compareValues;
     this.selection = selection;
   }
 
-  async recordSides(sides: CopySides): Promise<void> {
-    this.#sides = await recordSides(sides);
+  readonly compareValues: ValueComparer = (change) =>
+    this.#compareValues(this.#copiesSettings(change.path) ? change : withCommittedLineEndings(change));
+
+  /** Single settings are copied into the target's text, which keeps its line endings. */
+  #copiesSettings(path: string): boolean {
+    return this.selection?.get(path)?.settings !== undefined;
+  }
+
+  async recordSides(job: CopySides & Pick<RuleContext, 'opened' | 'only' | 'removeExtra'>): Promise<void> {
+    const { run, from, to, opened, only, removeExtra } = job;
+    this.#sides = await recordSides(job);
+
+    // A command deletes the leftover items of lists, but a review offers that only among the extra znodes.
+    const omitsLeftovers = this.selection !== undefined && !removeExtra && Boolean(opened.keys?.leftovers.size);
+    if (!isLiveSource(from) && only === null && !omitsLeftovers)
+      this.#start = { zxid: await run.endpoint(to).getSyncedZxid(to.path), hazards: run.hazards };
   }
 
   /** The reader throws UsageError BadPlan as soon as the plan is too large. */
   createReader(sides: CopySides): StepReader {
     return (step) => {
+      if (step.reason === 'notInPlan') this.#start = undefined;
+
       const znode = describeStep(sides, step);
       if (znode !== null) this.#add(znode, step);
       if (this.#znodes.length > MAX_PLAN_ZNODES || this.#length > MAX_PLAN_LENGTH) throw createPlanTooLargeError();
@@ -74,11 +95,13 @@ export class PlanRecorder {
     const warnings = isWrite(step) ? (step.warnings ?? []) : [];
     const { settings, keepsAcl } = this.selection?.get(step.path) ?? {};
     const hazards = [...new Set(warnings.filter(isShown))].map((kind) => labelHazard(kind).text);
+    const hasLf = znode.action !== 'delete' && step.want?.hasLocalCrlf === true && settings === undefined;
     this.#length += JSON.stringify(znode).length;
     this.#znodes.push({
       ...znode,
       ...(settings && { onlyListedSettings: true }),
       ...(keepsAcl && { keepsAcl }),
+      ...(hasLf && { lineEndings: 'lf' }),
       ...(hazards.length > 0 && { hazards }),
       targetVersion,
       sourceVersion,
@@ -95,6 +118,7 @@ export class PlanRecorder {
     return {
       source,
       target,
+      ...(this.#start?.hazards.hasUnwritable === false && { targetZxid: formatHexId(this.#start.zxid) }),
       ...options,
       ...(hazards.length > 0 && { hazards }),
       parents,

@@ -11,6 +11,7 @@ import type { LiveSubtreeRef } from '../api.ts';
 import { ChangeArchive } from '../archive/change-archive.ts';
 import type { TransferJobRun } from '../run.ts';
 import { NodeReader } from '../walk/node-reader.ts';
+import { INHERIT_ACL_HINT, leavesAclToAdmin } from './new-acls.ts';
 
 /** Returns the missing ancestors of a job's target, topmost first. */
 export async function listMissingParents(run: TransferJobRun, to: LiveSubtreeRef): Promise<string[]> {
@@ -37,7 +38,7 @@ export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeR
 
   const nearest = getParentPath(topmost);
   if (nearest === null) throw new UsageError('NoNode', 'the root znode does not exist (NoNode)');
-  if (run.options.plannedLogin === 'other') return void run.createdParents.push(...missing);
+  if (leavesAclToAdmin(run.options)) return void run.createdParents.push(...missing);
 
   const [head, session] = await Promise.all([
     new NodeReader(endpoint, true).readMetadata(nearest),
@@ -47,10 +48,11 @@ export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeR
   const inherited = inheritAcl(nearestAcl, listAuthenticatedIdentities(session));
   const knownAcl = inherited.kind === 'known' ? inherited.acl : run.options.newAcl;
   const acl = run.options.openAcl === true ? OPEN_ACL : knownAcl;
+  const hint = run.options.plannedLogin === 'other' ? `. ${INHERIT_ACL_HINT}` : '';
   if (acl === undefined)
     throw new UsageError(
       'BadOptions',
-      `the missing parents would inherit the ACL of ${nearest}, which this session cannot read in full. State their ACL with --acl, add credentials with ADMIN permission on it, or create the parents first`,
+      `the missing parents would inherit the ACL of ${nearest}, which this session cannot read in full. State their ACL with --acl, add credentials with ADMIN permission on it, or create the parents first${hint}`,
     );
 
   // A script may have no plan. A plan and a dry run find the same hazard at the job's root.

@@ -5,6 +5,7 @@ import { listAuthenticatedIdentities } from '../../model/acl-rights.ts';
 import { OPEN_ACL } from '../../model/acl.ts';
 import type { HazardKind } from '../../model/hazards.ts';
 import { getPublicPerms } from '../../model/public-access.ts';
+import type { JobOptions } from '../api.ts';
 import type { NodeRecord } from '../record.ts';
 import {
   chooseInitialAcl,
@@ -30,6 +31,12 @@ const SUBSTITUTE_ACL: Pick<ZnodeStep, 'reason' | 'message' | 'warnings'> = {
 
 /** A saved plan shows the ACL of a new znode as this login sees it, even if masked, because another one applies it. */
 const isForOtherLogin = ({ run }: RuleContext): boolean => run.options.plannedLogin === 'other';
+
+/** With `--inherit-acl`, the user says that the login which applies the plan can read the hashes that this one cannot. */
+export const leavesAclToAdmin = ({ plannedLogin, acl, newAcl }: JobOptions): boolean =>
+  plannedLogin === 'other' && !acl && newAcl === undefined;
+
+export const INHERIT_ACL_HINT = 'If the login that applies the plan has ADMIN permission, use --inherit-acl';
 
 const opensAcls = ({ run: { options } }: RuleContext): boolean => !options.acl && options.openAcl === true;
 
@@ -77,8 +84,16 @@ function chooseFinalAcl(
   if (!inheritsAcl(source, copiesAcls)) return source;
 
   const limit = copiesAcls && source.defaultAcl !== true ? source.acl : null;
-  const inherited = inheritParentAcl(parent, limit, listAuthenticatedIdentities(session), isForOtherLogin(context));
-  return 'reason' in inherited ? inherited : { aclMasked: false, ...inherited };
+  const inherited = inheritParentAcl(
+    parent,
+    limit,
+    listAuthenticatedIdentities(session),
+    leavesAclToAdmin(run.options),
+  );
+  if (!('reason' in inherited)) return { aclMasked: false, ...inherited };
+
+  const needsHint = isForOtherLogin(context) && run.options.acl && inherited.reason === 'parentAclUnknown';
+  return needsHint ? { ...inherited, message: `${inherited.message}. ${INHERIT_ACL_HINT}` } : inherited;
 }
 
 function listWarnings(

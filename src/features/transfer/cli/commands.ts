@@ -61,7 +61,7 @@ import {
   parseConflictPolicy,
   parseDiffOperands,
 } from './arguments.ts';
-import { createPlanOptions, parsePlanOptions } from './plan-options.ts';
+import { createPlanOptions, listArgumentsForApplying, parsePlanOptions } from './plan-options.ts';
 import { createAclOption, parseAclOption } from './acl-option.ts';
 import { createPatchOptions, createWritePatchOptions, parseWritePatchOptions } from './patch-options.ts';
 
@@ -107,6 +107,7 @@ export function addTransferCommands(
           options,
         ),
         settings,
+        ...(options.savePlan !== undefined && { argumentsForApplying: listArgumentsForApplying(command, argv) }),
       });
     });
   };

@@ -171,6 +171,8 @@ export interface TransferCommand {
   readonly settings: TransferCommandSettings;
   /** The content of the task's `plan`. */
   readonly savedPlan?: SavedPlan;
+  /** Set if the task saves a plan. */
+  readonly argumentsForApplying?: readonly string[];
   /** Set if Zooscope, and not the user, has chosen the task's archive. */
   readonly hasAutomaticArchive?: true;
   /** Set if that archive lacks changes of the interrupted run that the job continues. */

@@ -2,10 +2,12 @@
 
 import { stat } from 'node:fs/promises';
 import { formatPlanFile, isPlanText, listIgnoredFields, parsePlanFile } from '#app/jobs/service/plan-file.ts';
+import { quoteFileArgument } from '#app/shared/cli/shell-quoting.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { HAZARDS } from '#core/model/hazards.ts';
 import { formatIgnoredField } from '#core/model/ignored-fields.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { createPlanTooLargeError, MAX_PLAN_LENGTH } from '#core/transfer/saved-plan/plan.ts';
@@ -13,7 +15,7 @@ import { PlanRecorder } from '#core/transfer/saved-plan/recorder.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { saveFileSafely } from '#platform/files/save-file.ts';
 import { readTextFile } from '#platform/files/text-files.ts';
-import type { MirrorTask } from './parsed-command.ts';
+import type { MirrorTask, TransferCommand } from './parsed-command.ts';
 import { loadChangeComparer } from './patch-comparer.ts';
 
 /** A character has at most three bytes for each of its UTF-16 code units. */
@@ -58,11 +60,35 @@ async function assertReplaceable(file: string): Promise<void> {
   throw new UsageError('FileExists', `${file} exists, and is not a plan. Choose another name`);
 }
 
+interface SavingContext {
+  readonly command: TransferCommand;
+  readonly dataDirectory: string;
+  readonly stderr: (text: string) => void;
+}
+
+/** Logs are read by more people than a login is, so the hashes of `--acl` are not printed. */
+function describeApplyingCommand(
+  { argumentsForApplying = [] }: TransferCommand,
+  file: string,
+  result: JobResult,
+): string {
+  const [verb = '', ...words] = argumentsForApplying;
+  const isHashedAcl = (word: string, at: number): boolean => words[at - 1] === '--acl' && word.includes('digest:');
+  const quote = (word: string): string => (/^[\w.:,/@-]+$/.test(word) ? word : quoteFileArgument(word));
+  const given = words.map((word, at) => (isHashedAcl(word, at) ? 'ACL' : quote(word)));
+
+  const accepting = new Set(result.hazards?.flatMap(({ kind }) => HAZARDS[kind].option ?? []));
+  const added = [...accepting, '--plan', quote(file)];
+  const end = given.includes('--') ? given.indexOf('--') : given.length;
+  const intro = words.some(isHashedAcl) ? 'To apply it, run this with the same ACL' : 'To apply it, run';
+  return `${intro}:\n  zooscope ${[verb, ...given.toSpliced(end, 0, ...added)].join(' ')}`;
+}
+
 /** Runs the dry run of `--save-plan`. A plan that lacks a needed write is not saved, because it would apply the rest. */
 export async function savePlan<Outcome extends { readonly result: JobResult | null }>(
   file: string,
   { policy, removeExtra, exclude, ignoredFields }: MirrorTask,
-  { dataDirectory, stderr }: { readonly dataDirectory: string; readonly stderr: (text: string) => void },
+  { command, dataDirectory, stderr }: SavingContext,
   runDryRun: (recorder: PlanRecorder) => Promise<Outcome>,
 ): Promise<Outcome> {
   await assertReplaceable(file);
@@ -80,8 +106,7 @@ export async function savePlan<Outcome extends { readonly result: JobResult | nu
   await saveFileSafely(file, encodeUtf8(formatPlanFile(plan))).catch((error: unknown) => {
     throw toFileError(file, error);
   });
-  stderr(
-    `zooscope: saved a plan of ${formatNodeCount(plan.znodes.length)} to ${escapeForDisplay(file)}. A secret with an ordinary name is not masked, so read the file before you share it\n`,
-  );
+  const saved = `saved a plan of ${formatNodeCount(plan.znodes.length)} to ${escapeForDisplay(file)}`;
+  stderr(`zooscope: ${saved}. ${describeApplyingCommand(command, file, result)}\n`);
   return outcome;
 }

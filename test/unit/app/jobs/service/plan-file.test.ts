@@ -42,3 +42,33 @@ test('a plan with too many znodes is refused', { tags: 'slow' }, () => {
   }));
   expect(() => parse(formatPlanFile({ ...parse(SAMPLE), znodes }))).toThrow('at most 10,000 znodes');
 });
+
+test.each([
+  ['wrong indentation', ["        new: '20'", "       new: '20'"], 20],
+  ['a duplicate key', ["        new: '20'", "        old: '20'"], 20],
+  ['an unknown key', ['    action: delete', '    action: delete\n    force: true'], 38],
+  ['an unknown action', ['action: delete', 'action: drop'], 37],
+  ['a missing key', ['    action: delete\n', ''], 36],
+  ['a znode twice', ['/s/old', '/s/flag'], 36],
+] as const)('the error for %s names its line', (_, [from, to], line) => {
+  expect(() => parse(SAMPLE.replace(from, to))).toThrow(`(line ${line})`);
+});
+
+test.each([
+  ['before the first line', `# TICKET-1\n${SAMPLE}`],
+  ['after the version', SAMPLE.replace('zooscopePlan: 1', 'zooscopePlan: 1 # TICKET-1')],
+  ['after the last key', SAMPLE.replace('complete: true', 'complete: true # checked')],
+])('a comment %s changes nothing', (_, text) => {
+  expect(parse(text)).toEqual(parse(SAMPLE));
+});
+
+test('the final spaces in a plan of rc.10 are read as a new plan has them', () => {
+  const znodes = [
+    { path: '/a', action: 'create', lines: '+ 1: a\n+ 2: \n' },
+    { path: '/b', action: 'update', settings: [{ key: 'text', old: 'one ', new: 'one \ntwo\n' }] },
+  ] as const;
+  expect(parse(formatPlanFile({ ...parse(SAMPLE), znodes })).znodes).toMatchObject([
+    { lines: '+ 1: a\n+ 2:\n' },
+    { settings: [{ old: 'one ', new: 'one\\u0020\ntwo\n' }] },
+  ]);
+});
