@@ -28,6 +28,11 @@ function guardTables(pass: CopyPass): WriteRule {
   return guardTableVersions(raise, (current) => pass.counters.raisesVersion(current));
 }
 
+function limitToSavedPlan(pass: CopyPass): WriteRule | undefined {
+  const { isListed, savedPlan } = pass;
+  return isListed && limitToListed((step) => isListed(step.path) || savedPlan?.isOutdatedBy(pass, step) === true);
+}
+
 /**
  * Each rule sees the step as the ones above it have left it. `writeSubtree` appends the rule for the writes that the
  * job will not get to make, and `executeWritePlan` the one for the znodes that an undo could not restore.
@@ -44,7 +49,7 @@ export const COPY_RULES: readonly RuleFactory[] = [
 
   // Which writes belong to the job. The later groups raise no hazard for a write that is dropped here.
   () => skipUncopiableParts,
-  ({ isListed }) => isListed && limitToListed(isListed),
+  limitToSavedPlan,
   ({ createJobRule }) => createJobRule?.(),
   guardTables,
   limitToSelection,
