@@ -13,7 +13,7 @@ import { BASIC_COMMAND_USAGES } from '../../features/console/service/commands/ba
  */
 function chooseCodeCache(argv: readonly string[]): string | null {
   const [name = ''] = argv;
-  if (argv.includes('--help')) return null;
+  if (argv.includes('--help') || argv.includes('-h')) return null;
   if (name === 'completion' && argv.includes('--suggest')) return 'completion-code-cache';
   if (name === 'find' || name === 'du') return 'search-code-cache';
   if (['export', 'import', 'copy', 'move', 'delete', 'diff'].includes(name)) return 'transfer-code-cache';

@@ -1,8 +1,9 @@
 /** Builds the commander program from a list of commands, and parses the arguments with it. */
 
-import { Command, CommanderError } from 'commander';
+import { Command, CommanderError, type AddHelpTextContext } from 'commander';
 import { EXIT_USAGE } from '../../app/shared/node/exit-codes.ts';
 import type { EnvironmentVariables } from '../../app/shared/cli/run-context.ts';
+import { formatShortHelp } from './short-help.ts';
 import { groupCommandsInHelp, formatUsageError } from './usage-help.ts';
 import { createPasswordMasker, maskSecretsInUsageError } from '../../app/shared/cli/mask-arguments.ts';
 import type { NamedCommandSyntax, ParsedCommand } from '../../app/shared/cli/registration.ts';
@@ -32,7 +33,7 @@ export function createProgram<Parsed extends ParsedCommand>(
   const program = new Command('zooscope')
     .description('An admin client for Apache ZooKeeper, with an embedded ZooKeeper server.')
     .version(version, '-V, --version', 'print the version')
-    .helpOption('-h, --help', 'print this help')
+    .helpOption('-h, --help', 'print this help, or with -h a summary')
     .helpCommand(false)
     .allowExcessArguments(false)
     // Otherwise `zooscope set HOST /a x --version 3` would print Zooscope's version and report success.
@@ -78,10 +79,15 @@ export function parseCommandLineArguments<Parsed extends ParsedCommand>(
   if (asksForVersion(args, scanned)) return { kind: 'end', exitCode: 0, out: `${version}\n`, err: '' };
   const json = scanned.flags.includes('--json');
 
+  let helpCommand = program;
+  program.on('beforeAllHelp', (context: AddHelpTextContext) => (helpCommand = context.command));
+
   try {
     program.parse(args, { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
+    if (error.code === 'commander.helpDisplayed' && !args.includes('--help'))
+      return { kind: 'end', exitCode: 0, out: formatShortHelp(helpCommand), err: '' };
     if (error.exitCode === 0) return { kind: 'end', exitCode: 0, ...printed };
     // Commander prints its own errors, but not those that a command's action throws.
     const thrown = (): string =>

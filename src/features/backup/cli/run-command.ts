@@ -47,6 +47,8 @@ const EXAMPLES: readonly HelpExample[] = [
     'zooscope backup run backup@zk1:/var/lib/zookeeper --to ./archive --print-systemd',
   ],
 ];
+const EVERYDAY_FLAGS = ['--to', '--follow', '--keep', '--log-dir', '--encrypt-to', '--json', '--print-systemd'];
+
 const FOOTER = `
 ${SOURCE_HELP_TEXT}
 
@@ -64,9 +66,9 @@ function parseNonEmpty(text: string): string {
 }
 
 export function addRunCommand(backup: Command, onParsed: (task: RunTask) => void, env: EnvironmentVariables): void {
-  const command = addHelpExamples(backup.command('run'), EXAMPLES)
+  const command = addHelpExamples(backup.command('run'), EXAMPLES, EVERYDAY_FLAGS)
     .description('copy snapshots and transaction logs into an archive, once or continuously')
-    .argument('[source]', "a server's data directory or zoo.cfg, or another source from the list below")
+    .argument('[source]', "a server's data directory or zoo.cfg, or another source that --help lists")
     .requiredOption('--to <archive>', 'the folder of the archive, which is created if necessary', parseNonEmpty)
     .option('--follow', 'keep copying until stopped, and verify the archive once an hour')
     .option(

@@ -43,6 +43,13 @@ const EXAMPLES: Readonly<Record<string, readonly HelpExample[]>> = {
   ],
 };
 
+const EVERYDAY_FLAGS: Readonly<Record<string, string>> = {
+  export: '--output --consistent --format --redact --overwrite-file --exclude --at --dry-run --auth --json',
+  import: '--policy --remove-extra --exclude --patch --save-plan --plan --acl --parents --dry-run --auth --json',
+  copy: '--policy --remove-extra --exclude --patch --save-plan --plan --acl --at --dry-run --auth --json',
+  diff: '--exclude --patch --ignore-field --at --auth --json',
+};
+
 const TWO_ENSEMBLES_NOTE = `
 The options listed above from --tls to --connection apply to both ensembles. To
 set an option for only one ensemble, append -from or -to, as in --ca-to.
@@ -74,7 +81,8 @@ export const groupOptions = (options: readonly Option[]): Option[] =>
 /** Adds the examples, the exit codes and the link to the manual to a transfer command's help. */
 export function addTransferHelp(command: Command, hasTwoEnsembles: boolean): void {
   const exitCodes = command.name() === 'diff' ? DIFF_EXIT_CODES : EXIT_CODES;
-  addHelpExamples(command, EXAMPLES[command.name()] ?? []).addHelpText(
+  const everydayFlags = EVERYDAY_FLAGS[command.name()]?.split(' ');
+  addHelpExamples(command, EXAMPLES[command.name()] ?? [], everydayFlags).addHelpText(
     'after',
     `${hasTwoEnsembles ? TWO_ENSEMBLES_NOTE : ''}\n${exitCodes}\nDocumentation: docs/transfer.md\n`,
   );
