@@ -8,6 +8,6 @@ export const HAZARD_OPTION_TEXTS = {
   'option.--accept-table-version': 'overwrite a ClickHouse table even if that leaves its versions unequal',
   'option.--accept-plain-text': 'store plain text on the paths of a custom format',
   'option.--no-check-syntax': "write a folder's file even if it gives a valid value a syntax error or a duplicate key",
-  'option.--accept-placeholders': 'overwrite a real secret with the placeholder REDACTED',
+  'option.--accept-placeholders': 'overwrite a real secret with a placeholder such as REDACTED or CHANGEME',
   'option.--accept-ignored-fields': 'write or delete a znode even if a setting of --ignore-field cannot be kept in it',
 } as const;

@@ -44,7 +44,8 @@ export const hazardMessages = defineMessages('hazard', {
   secretsMayRemain: 'Any secret with an ordinary name remains. Check the copy of {paths} before you share it.',
   placeholders:
     'The source has the placeholder REDACTED instead of its secrets. In {paths}, each placeholder is an ordinary value.',
-  replacesSecret: 'The placeholder REDACTED would replace a real secret in {n} {n|znode|znodes}: {paths}.',
+  replacesSecret:
+    'A placeholder such as REDACTED or CHANGEME would replace a real secret in {n} {n|znode|znodes}: {paths}.',
   flatKeys: 'New keys are flat, like the existing keys of {paths}.',
   keptAsTyped:
     '{n} {n|znode keeps|znodes keep} the text as typed, which Spring would convert if it read the file, as it does with 010 or no: {paths}.',

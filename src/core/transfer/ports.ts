@@ -6,6 +6,7 @@ import type { CancelSignal } from '../base/signal.ts';
 import type { HazardKind } from '../model/hazards.ts';
 import type { LocalFileChanges } from '../model/local-file-changes.ts';
 import type { ConfigFileChoice } from '../model/config-formats.ts';
+import type { replacesSecretWithChangeMe } from '../values/redaction/change-me.ts';
 import type { replacesSecret } from '../values/redaction/replaced-secret.ts';
 import type { findSyntaxHazard, ValueWrite } from '../values/syntax/broken-value.ts';
 import type { ExportRedactionDeps } from './redaction/rules.ts';
@@ -28,6 +29,7 @@ export interface TransferPlatformUtils {
   /** These checks of a written value need parsers too. */
   readonly loadSyntaxCheck: () => Promise<typeof findSyntaxHazard>;
   readonly loadSecretCheck: () => Promise<typeof replacesSecret>;
+  readonly loadChangeMeCheck: () => Promise<typeof replacesSecretWithChangeMe>;
   /** Redaction needs the parsers of all syntaxes. */
   readonly loadRedaction: () => Promise<{
     readonly redactExport: (

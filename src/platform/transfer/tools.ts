@@ -18,6 +18,7 @@ export const nodeJsTransferPlatformUtils: TransferPlatformUtils = {
   loadYamlReader: async () => (await import('../../core/transfer/config-files/read-yaml.ts')).readYamlDocuments,
   loadSyntaxCheck: async () => (await import('../../core/values/syntax/broken-value.ts')).findSyntaxHazard,
   loadSecretCheck: async () => (await import('../../core/values/redaction/replaced-secret.ts')).replacesSecret,
+  loadChangeMeCheck: async () => (await import('../../core/values/redaction/change-me.ts')).replacesSecretWithChangeMe,
   async loadRedaction() {
     const { redactExport } = await import('../../core/transfer/redaction/redact-export.ts');
     const { createScratchExport } = await import('./draft-output.ts');

@@ -1,5 +1,6 @@
 /** Opens the source of an import or a copy, checks it, and sets up the guards that the plan and the writes share. */
 
+import { isConfigFormat } from '../../model/config-formats.ts';
 import type { HazardKind } from '../../model/hazards.ts';
 import { getResumedKeyLayout, warnAboutKeys } from '../config-files/job-rules.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
@@ -14,7 +15,7 @@ import { excludeStrayFiles } from '../stray-files.ts';
 import { findOwnExportZxid, keepLaterChanges } from '../write/later-changes.ts';
 import { createPartsStage } from '../write/partial-copies.ts';
 import { PrivateValueIndex } from '../write/private-values.ts';
-import { guardSecrets, guardSyntax, ValueChecks } from '../write/value-guards.ts';
+import { guardSecrets, guardSyntax, guardTypedSecrets, ValueChecks } from '../write/value-guards.ts';
 import { isReviewed, type CopySpec, type PreparedCopy } from './copy-pass.ts';
 import { validateSource } from './validate-source.ts';
 
@@ -126,12 +127,17 @@ async function chooseJobRule(
 const checksPrivateValues = ({ options }: TransferJobRun, { review }: CopySpec): boolean =>
   (options.acl || options.newAcl !== undefined) && (typeof review !== 'object' || review.createsAfter !== null);
 
-/** People edit the files of a folder. Any other source holds values as they were stored, or single settings. */
+/**
+ * People edit the files of a folder, and a configuration file, whose znodes are single settings. Any other source holds
+ * values as they were stored.
+ */
 export function createValueChecks(copy: OpenedCopy): ValueChecks | null {
   const overwrites = policyAllowsRemoval(copy.policy);
+  const format = copy.opened.file?.metadata.format;
+  const secretGuard = format === 'dir' || isConfigFormat(format) ? guardTypedSecrets : guardSecrets;
   const guards = [
-    ...(copy.opened.file?.metadata.format === 'dir' ? [guardSyntax] : []),
-    ...(overwrites ? [guardSecrets] : []),
+    ...(format === 'dir' ? [guardSyntax] : []),
+    ...(overwrites ? [secretGuard] : []),
     ...(copy.valueGuards ?? []),
   ];
   return guards.length === 0 || isReviewed(copy) ? null : new ValueChecks(guards, copy.to.path, overwrites);

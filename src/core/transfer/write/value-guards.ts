@@ -23,6 +23,15 @@ export const guardSecrets: ValueGuard = async ({ path, data, previous }, tools) 
   return replacesSecret(path, data, previous) ? { kind: 'replacesSecret' } : null;
 };
 
+/** Adds `CHANGEME` to `guardSecrets`. That is also a real default, so a stored value that has it is no mistake. */
+export const guardTypedSecrets: ValueGuard = async (write, tools) => {
+  const { path, data, previous } = write;
+  if (data === null || previous === null) return null;
+
+  const replacesSecret = await tools.loadChangeMeCheck();
+  return replacesSecret(path, data, previous) ? { kind: 'replacesSecret' } : guardSecrets(write, tools);
+};
+
 export class ValueChecks {
   readonly #guards: readonly ValueGuard[];
   readonly #root: string;

@@ -52,7 +52,7 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'option.--keep-going': '部分节点无法写入时，仍写入其余节点，而不是全部不写',
     'option.--accept-table-version': '即使 ClickHouse 表的两个版本号会不一致，也照常覆盖',
     'option.--accept-ignored-fields': '即使无法保留 --ignore-field 指定的配置项，也写入或删除节点',
-    'option.--accept-placeholders': '用占位符 REDACTED 覆盖真实的敏感信息',
+    'option.--accept-placeholders': '用 REDACTED、CHANGEME 等占位符覆盖真实的敏感信息',
     'option.--accept-plain-text': '即使路径适用自定义格式，也以明文存储',
     'option.--no-check-syntax': '即使文件夹中的文件会使有效的值出现语法错误或重复的键，也照常写入',
     'help.cp':
