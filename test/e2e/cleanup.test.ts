@@ -195,7 +195,7 @@ zk.delete('/orders/hosts/web2')`);
     await dialog.getByRole('combobox', { name: 'Path' }).fill('/archived');
     await dialog.getByRole('button', { name: 'Preview' }).click();
     await getReview(page).getByText('1 znode keeps its data version').waitFor();
-    await getReview(page).getByText('because no child is sequential: /archived/hosts').waitFor();
+    expect(await getReview(page).getByText('no child is sequential').count()).toBe(0);
     await captureScreenshotVariants(app, page, 'counters-table-move');
   });
 

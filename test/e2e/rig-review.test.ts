@@ -98,7 +98,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
       ]);
       expect([diff.code, imported.code]).toEqual([1, 1]);
       expect(diff.out).toContain('differs    /db/url  acl');
-      expect(imported.out).toContain('skipped  /apps/billing/db/url  aclMasked: the ACL differs');
+      expect(imported.out).toContain('skipped  /apps/billing/db/url  the ACL differs');
     } finally {
       removeTemporaryDirectory(home);
     }

@@ -337,7 +337,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await dialog.getByText('Placeholders replace the secrets of 1 znode: /shop/db.yaml').waitFor();
     await captureScreenshotVariants(app, page, 'snapshot-local');
     await dialog.getByRole('button', { name: 'Start ensemble' }).click();
-    await page.getByText('each placeholder is an ordinary value').waitFor({ timeout: 120_000 });
+    await page.getByText('gets the word REDACTED').waitFor({ timeout: 120_000 });
     await captureScreenshotVariants(app, page, 'snapshot-local-result');
 
     const api = await app.api();

@@ -43,7 +43,7 @@ export const hazardMessages = defineMessages('hazard', {
     '{n} {n|value was|values were} left empty, because {n|it|they} could not be searched for secrets: {paths}.',
   secretsMayRemain: 'Any secret with an ordinary name remains. Check the copy of {paths} before you share it.',
   placeholders:
-    'The source has the placeholder REDACTED instead of its secrets. In {paths}, each placeholder is an ordinary value.',
+    'The source was exported without its secrets, so the subtree {paths} gets the word REDACTED in their place.',
   replacesSecret:
     'A placeholder such as REDACTED or CHANGEME would replace a real secret in {n} {n|znode|znodes}: {paths}.',
   flatKeys: 'New keys are flat, like the existing keys of {paths}.',

@@ -9,7 +9,7 @@ export interface SkipRule {
   readonly blocksPlan?: true;
   /** Set if a command's report only counts such znodes. */
   readonly isUnlisted?: true;
-  /** The words that follow the count in a command's summary. The default is the reason itself. */
+  /** The words that follow the count in a command's summary. Without them, it gives the reason's text. */
   readonly label?: string;
 }
 
@@ -17,26 +17,26 @@ const ROUTINE = { isByRule: true, expected: 'always', isUnlisted: true } as cons
 
 const RULES = {
   // The znode is outside the job.
-  ephemeral: ROUTINE,
-  system: ROUTINE,
-  excluded: ROUTINE,
+  ephemeral: { ...ROUTINE, label: 'ephemeral' },
+  system: { ...ROUTINE, label: 'system' },
+  excluded: { ...ROUTINE, label: 'excluded' },
   vanished: { ...ROUTINE, label: 'deleted during the run' },
-  unreadable: { isByRule: true },
+  unreadable: { isByRule: true, label: 'unreadable' },
   notExported: { isByRule: true, label: 'possibly unreadable during the export' },
   below: { label: 'below a skipped or failed znode' },
 
   // A policy or a review has decided.
   exists: {},
-  changed: { expected: 'inFilter' },
+  changed: { expected: 'inFilter', label: 'changed' },
   aclChanged: {},
   notListed: {},
   notInPlan: { isByRule: true, expected: 'always', label: 'not in the plan' },
 
   // A guard prevents the write, or the server would refuse it.
   aclNotStated: { isByRule: true, blocksPlan: true, label: 'without a safe ACL' },
-  exposesValue: { isByRule: true, blocksPlan: true },
+  exposesValue: { isByRule: true, blocksPlan: true, label: 'whose private value would get more readers' },
   aclHidden: { isByRule: true, blocksPlan: true, label: 'with a hidden ACL' },
-  aclMasked: { blocksPlan: true },
+  aclMasked: { blocksPlan: true, label: 'whose ACL is hidden' },
   kindDiffers: {},
   /** `leftOut` counts it, and so it is expected, only if an exclusion or a filter keeps the children. */
   hasChildren: { expected: 'always', blocksPlan: true, label: 'with remaining descendants' },
@@ -48,8 +48,8 @@ const RULES = {
   newest: { expected: 'inFilter', isUnlisted: true, label: 'kept as newest' },
   inUse: { expected: 'inFilter', label: 'in use' },
   age: { expected: 'inFilter', label: 'with a descendant that fails the age condition' },
-  denied: {},
-  undecodable: {},
+  denied: { label: 'with a descendant that this session may not delete' },
+  undecodable: { label: 'with compressed data that could not be decoded' },
   unparsed: { label: 'with data that could not be parsed' },
   hashHidden: { label: 'with a hidden digest hash' },
 
@@ -64,6 +64,7 @@ const RULES = {
 } as const satisfies Record<string, SkipRule>;
 
 export type SkipReason = keyof typeof RULES;
+export const SKIP_REASONS = Object.keys(RULES) as SkipReason[];
 
 /** The reason of a result can also be a server's error code or a remark, which has no rule. */
 export const getSkipRule = (reason: string | null): SkipRule =>

@@ -113,6 +113,18 @@ export function maskZnodeName(name: string): string {
 /** Masks the secrets in the names of a path or text, and keeps the other names as they are stored. */
 export const maskZnodeNames = (text: string): string => replaceNamesInText(text, maskZnodeName);
 
+/** Matches a command for the user to run: a line of its own, or `"zooscope …"` within a sentence. */
+const PRINTED_COMMAND = /(^ *zooscope [a-z].*|"zooscope [a-z][^"\n]*")/m;
+
+/** Like `maskZnodeNames`, for the output of a command. A command in the text keeps its paths, so that it still works. */
+export function maskNamesInMessage(text: string): string {
+  if (!text.includes('%')) return text;
+
+  // The commands are at the odd indexes.
+  const parts = text.split(PRINTED_COMMAND);
+  return parts.map((part, at) => (at % 2 === 0 ? maskZnodeNames(part) : part)).join('');
+}
+
 /** Whether the user has typed a znode's label or its stored name to confirm a write. */
 export const matchesTypedZnodeName = (typed: string, name: string): boolean =>
   typed === formatZnodeLabel(name) || matchesTypedConfirmation(typed, name);

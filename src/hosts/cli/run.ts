@@ -32,7 +32,9 @@ export async function runCli(argv: readonly string[], files: AppFilePaths): Prom
   const registrations: CliCommandRegistration<ParsedCommand>[] = loaded.filter((each) => 'run' in each);
   const registration = registrations.find(({ kind }) => kind === command.kind);
   invariant(registration !== undefined, `no registration for the command ${command.kind}`);
-  const context = createCliRunContext(files, passwords, 'json' in command && command.json);
+  // Shell completion prints no message, and must load little.
+  const names = command.kind === 'completion' ? null : await import('../../core/values/readable-names.ts');
+  const context = createCliRunContext(files, passwords, 'json' in command && command.json, names?.maskNamesInMessage);
   try {
     return await registration.run(command, context);
   } catch (error) {

@@ -14,7 +14,7 @@ export const HEAVY_CLI_ROWS: readonly CommandRow[] = [
   ['import EXPORT RIG /blobs --policy overwrite --no-acl --dry-run', /265 (identical|unchanged)/],
   ['import CONFIG RIG / --format yaml --dry-run', /\/solr\/collections\/added/],
   ['diff CONFIG RIG /blobs --format yaml', /model-0023/],
-  ['export RIG /names --format yaml -o NEW', /invalidKey[^]*: done/],
+  ['export RIG /names --format yaml -o NEW', /cannot be a key[^]*: incomplete/],
   ['copy RIG /blobs RIG /copy --no-acl --dry-run', /model-0023/],
   ['move RIG /blobs RIG /moved --no-acl --dry-run', /model-0023/],
   ['delete RIG /blobs --recursive --dry-run', /265 znodes/],

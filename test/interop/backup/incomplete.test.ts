@@ -96,7 +96,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'an archive of exports', () => 
     const line = `mirror ${world.root} zk://super:secret@${world.address}${world.root}`;
     expect((await run(['sh', archive(), '--yes', '-c', line])).err).toContain('The backup may lack children');
 
-    expect((await mirror('', '--keep-going', '--dry-run')).out).toMatch(/secret.*(notExported|could not read)/);
+    expect((await mirror('', '--keep-going', '--dry-run')).out).toMatch(/secret.*could not read/);
 
     const file = join(world.home, 'export.jsonl');
     expect((await run(['export', archive(), world.root, '-o', file])).code).toBe(1);

@@ -255,7 +255,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     const { code, out } = await run(['move', ...sides()]);
 
     expect(code).not.toBe(0);
-    expect([out, await readVersion('a/brokers/seqid')]).toEqual([expect.stringContaining('counterNotKept'), 7]);
+    expect([out, await readVersion('a/brokers/seqid')]).toEqual([
+      expect.stringContaining('cannot advance the version'),
+      7,
+    ]);
   });
 
   test.each(DELETIONS)('the undo of a deletion by %s restores listed counters and versions', async (_name, remove) => {

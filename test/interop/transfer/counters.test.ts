@@ -56,8 +56,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'sequence counters', () => {
 
     const { code, out, err } = await runMove();
     expect([code, await readCounter('b')]).toEqual([0, 1]);
-    expect(out + err).toContain('because no child is sequential');
-    expect(out + err).not.toContain('warning');
+    expect(out + err).not.toMatch(/warning|sequence counter/);
   });
 
   test('a copy warns about the counter of an empty parent, but not of one with ordinary children', async () => {

@@ -85,7 +85,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
     ];
     await fixture.client.create('/masked', null, { acl });
     const command = ['import', createFolder('masked'), fixture.hosts, '/masked/a/b', '--parents'];
-    expect((await runCliCommand(fixture.options, ...command)).err).toContain('/masked/a/b (parentAclUnknown');
+    expect((await runCliCommand(fixture.options, ...command)).err).toContain(
+      "/masked/a/b (the znode would inherit its parent's ACL",
+    );
     expect(await list('/masked')).toEqual([]);
     await run(...command, '--no-acl');
     expect(await read('/masked/a/b/config')).toBe('new');

@@ -258,7 +258,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
       expect(progress.leftOut['unreadable']).toBeGreaterThan(0);
       expect(progress.counts['create']).toBeGreaterThan(NODES / 2);
       const text = await runCliCommand({ home, auth: null }, 'diff', file, connect, '/ugly');
-      expect(text.out).toMatch(/skipped {2}\/\S.* unreadable/);
+      expect(text.out).toMatch(/skipped {2}\/\S.*skipped: .*\d unreadable/s);
     });
 
     test('delete --no-archive removes znodes that it may delete but not read', async () => {

@@ -155,7 +155,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
 
     for (const flags of [['--dry-run'], []]) {
       const { code, out, err } = await run([...command, ...flags]);
-      expect([code, out]).toEqual([1, expect.stringContaining(`skipped  ${world.root}/s  aclHidden`)]);
+      expect([code, out]).toEqual([
+        1,
+        expect.stringContaining(`skipped  ${world.root}/s  the digest hashes in the ACL`),
+      ]);
       expect(err).toContain('--accept-acl');
     }
     expect((await run([...command, '--accept-acl', '--dry-run'])).code).toBe(0);

@@ -60,7 +60,7 @@ describeWithPrerequisites(['java', 'maven', 'zookeeper', 'kazoo'], 'export --red
     }
 
     const imported = await run(['import', file, ...at('/copy')]);
-    expect(imported).toMatchObject({ code: 0, err: expect.stringContaining('each placeholder is an ordinary value') });
+    expect(imported).toMatchObject({ code: 0, err: expect.stringContaining('gets the word REDACTED') });
     expect(await readValues()).toMatchObject({ db: 'password=hunter2', 'copy/db': 'password=REDACTED' });
   }, 120_000);
 
@@ -122,7 +122,7 @@ describeWithPrerequisites(['java', 'maven', 'zookeeper', 'kazoo'], 'export --red
         },
       );
       expect(seeded, seeded.err).toMatchObject({ code: 0, out: expect.stringContaining('password=REDACTED') });
-      expect(seeded.err).toContain('each placeholder is an ordinary value');
+      expect(seeded.err).toContain('gets the word REDACTED');
     },
     120_000,
   );

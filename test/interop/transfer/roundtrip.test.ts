@@ -265,7 +265,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
         runCliCommand({ home }, 'import', file, connect, '/small', '--policy', 'unchanged'),
       ).resolves.toMatchObject({
         code: 1,
-        out: expect.stringContaining('skipped  /small/a  changed'),
+        out: expect.stringContaining('skipped  /small/a  the znode'),
       });
       await runCliExpectingSuccess(
         { home },

@@ -78,7 +78,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
       for (const flags of [['--dry-run'], []])
         expect(await run([...command, '--keep-going', ...flags])).toMatchObject({
           code: 1,
-          out: expect.stringContaining(`${path('locked/old')}  aclHidden`),
+          out: expect.stringContaining(`${path('locked/old')}  the digest hashes in the ACL are hidden`),
         });
     });
 
@@ -211,7 +211,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
       expect(refused).toMatchObject({
         code: 2,
         error: 'PlanIncomplete',
-        err: expect.stringContaining('parentAclUnknown'),
+        err: expect.stringContaining("(the znode would inherit its parent's ACL"),
       });
       expect(await readValues()).toEqual({ changed: 'old', team: '' });
 

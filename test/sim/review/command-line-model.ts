@@ -129,12 +129,12 @@ async function runScenario(world: CommandLineWorld, seed: number): Promise<strin
   const isExtra = (path: string): boolean =>
     command.includes('--remove-extra') && (excluded === null || !isInRelativeSubtree(path, excluded));
   const verdict = await runCommand(home, [...command, '--dry-run']);
-  if (verdict.err.includes('a script would be refused'))
+  if (verdict.err.includes('would be refused'))
     expect(await runCommand(home, command), 'a job with a hazard').toMatchObject({ code: 2, writes: 0 });
 
   command.push('--keep-going');
   let preview = await runCommand(home, [...command, '--dry-run']);
-  if (preview.err.includes('a script would be refused')) {
+  if (preview.err.includes('would be refused')) {
     expect(await runCommand(home, command), 'a job that widens access').toMatchObject({ code: 2, writes: 0 });
     // The option also accepts the substitute of a hidden ACL, which may add a reader.
     if (acls === ACLS) return ['AclNotAccepted'];

@@ -69,6 +69,10 @@ const KNOWN_SKIP_REASONS = [
   'newest',
   'inUse',
   'aclHidden',
+  'below',
+  'aclNotStated',
+  'age',
+  'denied',
 ] as const;
 const isKnown = (reason: string): reason is (typeof KNOWN_SKIP_REASONS)[number] =>
   (KNOWN_SKIP_REASONS as readonly string[]).includes(reason);

@@ -13,7 +13,7 @@ const { t, count } = useText();
 const { number } = useFormat();
 
 function describe(
-  key: 'behind' | 'notAdvanced' | 'notKept' | 'notRestored' | 'skipped' | 'colliding' | 'ahead' | 'differ',
+  key: 'behind' | 'notAdvanced' | 'notKept' | 'notRestored' | 'colliding' | 'ahead' | 'differ',
   group: CounterDifferenceGroup,
 ): string | false {
   const examples = group.examples.map(({ path, source, target }) =>
@@ -36,7 +36,7 @@ const notes = computed(() => {
   if (counters === undefined) return [];
   const { ahead, possiblyUsed, unknown, advanced, steps, usage, colliding, versions = 0 } = counters;
   const unknownText = unknown > 0 && count('jobs.counters.unknown', unknown);
-  const { lost, skipped } = splitLowerCounters(counters);
+  const { lost } = splitLowerCounters(counters);
   const lower = getLowerCounterKey(work);
   const cost = { operations: number(2 * steps) };
   const candidates =
@@ -56,7 +56,6 @@ const notes = computed(() => {
           },
           { isWarning: true, text: usage === 'clickhouse' && t('jobs.counters.clickhouse') },
           { isWarning: true, text: unknownText },
-          { isWarning: false, text: work.kind !== 'write' && describe('skipped', skipped) },
           { isWarning: false, text: describe('ahead', ahead) },
           {
             isWarning: false,

@@ -3,6 +3,7 @@
  */
 
 import { labelHazard } from '#core/model/hazard-refusal.ts';
+import { describeReason } from '#core/model/result-reasons.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TransferZnodeResult } from './stores/jobs.ts';
 
@@ -20,7 +21,12 @@ export function useZnodeJobResultFormatter(): (item: DescribedItem) => string {
     const reasonTexts =
       reason === null || isExplained
         ? []
-        : [tryTranslate(`jobs.reasons.${reason}`) ?? tryTranslate(`error.${reason}`) ?? message ?? reason];
+        : [
+            tryTranslate(`jobs.reasons.${reason}`) ??
+              tryTranslate(`error.${reason}`) ??
+              message ??
+              describeReason({ reason, message }),
+          ];
     // For a skipped or failed znode, the text starts with the reason. For all other znodes, the text lists the
     // differences, then the reason, then the warnings.
     const differenceTexts = differences.map((difference) => t(`jobs.differences.${difference}`));

@@ -37,13 +37,20 @@ export const rawOutputWriters = {
 export const stdout = createControlCharEscapingPrinter(rawOutputWriters.stdout);
 export const stderr = createControlCharEscapingPrinter(rawOutputWriters.stderr);
 
-export function createCliRunContext(files: AppFilePaths, env: EnvironmentVariables, json = false): CliRunContext {
+/** @param maskMessage Hides secrets in the text for standard error. */
+export function createCliRunContext(
+  files: AppFilePaths,
+  env: EnvironmentVariables,
+  json = false,
+  maskMessage = (text: string): string => text,
+): CliRunContext {
+  const printMessage = (text: string): void => stderr(maskMessage(text));
   const deps: CommandDeps = {
     dataDirectory: resolveAppDataDirectory({ env: process.env, platform: process.platform, home: homedir() }),
-    logger: createStreamLogger(stderr, parseLogLevel(process.env['ZOOSCOPE_LOG'])),
+    logger: createStreamLogger(printMessage, parseLogLevel(process.env['ZOOSCOPE_LOG'])),
     stdout,
-    stderr,
-    reportError: createErrorReporter({ stdout, stderr }, json, process.argv.slice(2)),
+    stderr: printMessage,
+    reportError: createErrorReporter({ stdout, stderr: printMessage }, json, process.argv.slice(2)),
   };
   return { deps, files, env };
 }

@@ -94,7 +94,7 @@ export class ChangeArchive implements UndoBeforeImageStore {
       if (image.action === 'create' || image.action === 'setData') this.#unwritten.add(image.path);
       else if (this.#unapplied.size > 0) this.#unapplied.delete(this.#toArchivePath(image));
     }
-    return this.#append((run) => this.#toRecords(run, images));
+    return this.#append(() => this.#toRecords(images));
   }
 
   discard(path: string, action: ZnodeBeforeImage['action']): void {
@@ -137,11 +137,11 @@ export class ChangeArchive implements UndoBeforeImageStore {
     return parts.map((part) => ({ ...root, write: { action: 'summary', run: this.#runId, ...part } }));
   }
 
-  #append(createRecords: (run: TransferJobRun) => readonly NodeRecord[]): Promise<void> {
+  #append(createRecords: () => readonly NodeRecord[]): Promise<void> {
     invariant(this.#opened !== null, 'the archive is not open');
     const { run, file } = this.#opened;
     this.#queue = this.#queue.then(async () => {
-      const records = createRecords(run);
+      const records = createRecords();
       if (records.length === 0) return;
       await file.write(records);
       await run.log.recordArchive({ bytes: file.fileBytes, isComplete: false });
@@ -149,7 +149,7 @@ export class ChangeArchive implements UndoBeforeImageStore {
     return this.#queue;
   }
 
-  #toRecords(run: TransferJobRun, images: readonly ZnodeBeforeImage[]): NodeRecord[] {
+  #toRecords(images: readonly ZnodeBeforeImage[]): NodeRecord[] {
     const records = new Map<string, NodeRecord>();
     for (const image of images) {
       const { data, acl, aclMasked, kind, ttlMs } = image;
@@ -159,7 +159,6 @@ export class ChangeArchive implements UndoBeforeImageStore {
       const write = { ...records.get(path)?.write, ...toArchivedWrite(image), run: this.#runId };
       const record = { path, data, acl, aclMasked, kind, ttlMs, stat, changed: false, write };
       records.set(path, record);
-      if (stat !== null) run.cautions.recordExported('/', { ...record, path: toRelativePath('/', image.path) });
     }
     return [...records.values()];
   }

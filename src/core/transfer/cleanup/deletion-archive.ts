@@ -73,14 +73,11 @@ export class DeletionArchive {
 
   /** Appends records in traversal order. They are on disk when the promise resolves. */
   async append(records: readonly NodeRecord[]): Promise<void> {
-    for (const record of records) {
-      this.#run.cautions.recordExported(this.#at.path, record);
-      if (record.isAncestor !== true) this.kept.add(record.path);
-    }
+    for (const record of records) if (record.isAncestor !== true) this.kept.add(record.path);
     if (records.length > 0) await this.write(records);
   }
 
-  /** Like `append`, but does not look for secrets, and writes the header even if there are no records. */
+  /** Like `append`, but does not add the records to `kept`, and writes the header even if there are no records. */
   async write(records: readonly NodeRecord[]): Promise<void> {
     const header = this.fileBytes === 0 ? await formatLiveExportHeader(this.#run, this.#at, false, this.#purpose) : '';
 

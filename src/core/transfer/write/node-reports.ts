@@ -1,5 +1,6 @@
 /** Builds the report that a job emits for each znode. */
 
+import { describeReason } from '../../model/result-reasons.ts';
 import { getSkipRule } from '../../model/skip-reasons.ts';
 import { asNodeRecord } from '../source.ts';
 import type { NodeWriteDecision } from './decide.ts';
@@ -60,5 +61,5 @@ export const ACL_REPAIR_DECISION: NodeWriteDecision = {
 };
 
 /** Says why a znode cannot be written. */
-export const describeUnwritable = ({ reason, message }: Pick<NodeWriteReport, 'reason' | 'message'>): string =>
-  [reason, message].filter((part) => part !== null).join(': ');
+export const describeUnwritable = (report: Pick<NodeWriteReport, 'reason' | 'message'>): string =>
+  describeReason(report);

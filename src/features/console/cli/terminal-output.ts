@@ -5,8 +5,9 @@
 
 import { styleText } from 'node:util';
 import type { CancelSignal } from '#core/base/signal.ts';
-import type { ConsoleLine } from '../contract.ts';
+import type { ConsoleLine, ConsoleLineSegment } from '../contract.ts';
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
+import { maskNamesInMessage } from '#core/values/readable-names.ts';
 import type { ConsoleOutput } from '../service/ports.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import { createOutputGate, warnAboutOutputGap } from '#app/shared/cli/output-gate.ts';
@@ -59,8 +60,11 @@ export class TerminalOutput implements ConsoleOutput {
     const stream = kind === 'data' || kind === 'event' ? process.stdout : process.stderr;
     const styled = (style: Parameters<typeof styleText>[0] | null, text: string): string =>
       style !== null && stream.isTTY && stream.hasColors() ? styleText(style, text) : text;
+    // A result keeps its names, because a script may pass them on.
+    const mask = (part: ConsoleLineSegment): string =>
+      stream === process.stdout || part.isValue === true ? part.text : maskNamesInMessage(part.text);
     const text = parts
-      .map((part) => styled(part.strong === true ? 'bold' : null, escapeControlCharacters(part.text)))
+      .map((part) => styled(part.strong === true ? 'bold' : null, escapeControlCharacters(mask(part))))
       .join('');
     this.progress(null);
     if (this.redrawPrompt !== null) process.stderr.write(CLEAR_LINE);

@@ -2,6 +2,7 @@
 
 import { omitRepeatedAddresses, withLikelyCause } from '#app/connections/cli/access/connection-failures.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { ENGLISH_INCONSISTENCY_REASONS } from '#core/model/result-reasons.ts';
 import { failsComparison } from '#core/model/strict-comparison.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { EXPORT_WAS_EDITED_MESSAGE_KEY } from '#core/transfer/format/layout.ts';
@@ -95,7 +96,8 @@ export function describeUnprovedResult(task: TransferOperationAndOperands, resul
   if (task.verb === 'export' && result.mayMixStates) {
     const { consistency } = result;
     const isStream = task.file === STANDARD_STREAM_ARGUMENT;
-    const reason = consistency?.consistent === false && !isStream ? ` (${consistency.reason})` : '';
+    const reason =
+      consistency?.consistent === false && !isStream ? ` (${ENGLISH_INCONSISTENCY_REASONS[consistency.reason]})` : '';
     const advice =
       isStream && task.format === undefined
         ? 'Use --consistent to wait for one state'

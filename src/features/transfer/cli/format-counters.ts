@@ -8,6 +8,8 @@ import { splitLowerCounters, type CounterDifferenceGroup, type CounterSummary } 
 import { MAX_DEFAULT_COUNTER_STEPS } from '#core/transfer/counters/counter-usage.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 
+const LOST_MODES = 'container and TTL znodes become persistent, unless you use --data-dir';
+
 function formatExamples({ count, examples }: CounterDifferenceGroup, [first, second]: readonly string[]): string {
   const listed = examples.map(
     ({ path, source, target }) => `${escapeForDisplay(path)} (${first} ${source}, ${second} ${target})`,
@@ -15,35 +17,23 @@ function formatExamples({ count, examples }: CounterDifferenceGroup, [first, sec
   return [...listed, ...(count > examples.length ? ['…'] : [])].join(', ');
 }
 
-function listSkippedCounters(counters: CounterSummary | undefined): string[] {
-  const skipped = counters && splitLowerCounters(counters).skipped;
-  if (!skipped?.count) return [];
-
-  const examples = skipped.examples.length === 0 ? '' : `: ${formatExamples(skipped, ['source', 'target'])}`;
-  return [
-    `the sequence counter of ${formatNodeCount(skipped.count)} is not advanced, because no child is sequential${examples}`,
-  ];
-}
-
 /** Returns the lines about counters in the summary: the differences of a diff, or the cost of `--keep-counters`. */
 export function formatCounterSummary(
   task: TransferOperationAndOperands,
   counters: CounterSummary | undefined,
-  { dryRun, isUndo }: { readonly dryRun: boolean; readonly isUndo: boolean },
+  dryRun: boolean,
 ): string[] {
   if (counters === undefined) return [];
   const { behind, ahead, unknown, advanced, steps, versions = 0 } = counters;
   if (task.verb !== 'diff') {
     const cost = `${formatCount(2 * steps)} create and delete operations`;
     const verb = dryRun ? 'would advance' : 'advanced';
-    const advances = [
+    return [
       ...(advanced === 0 ? [] : [`${verb} the sequence counter of ${formatNodeCount(advanced)} with ${cost}`]),
       ...(versions === 0
         ? []
         : [`${verb} the version of ${formatNodeCount(versions)}, which an application depends on`]),
     ];
-    // A move names them before it deletes its source, and a copy or an import does not mention them.
-    return isUndo ? [...advances, ...listSkippedCounters(counters)] : advances;
   }
   const all = { count: behind.count + ahead.count, examples: [...behind.examples, ...ahead.examples] };
   const shown = task.counters === true ? all : counters.possiblyUsed;
@@ -63,15 +53,11 @@ export function formatCounterSummary(
 /** Returns the one line about what a move does not keep, or null if it keeps everything. */
 export function formatMoveCaveats(command: TransferCommand, counters: CounterSummary | undefined): string | null {
   const warnings = listCounterWarnings(command, counters);
-  const losesModes = command.settings.dataDir === null;
-  const notes = [
-    ...listSkippedCounters(counters),
-    ...(losesModes ? ['container and TTL znodes become persistent, unless you use --data-dir'] : []),
-  ].join('. Also, ');
-  if (warnings.length === 0) return notes === '' ? null : notes;
+  const modes = command.settings.dataDir === null ? LOST_MODES : null;
+  if (warnings.length === 0) return modes;
 
   const sentences = warnings.map((text, at) => (at === 0 ? text : `T${text.slice(1)}`));
-  return `warning: ${[...sentences, ...(notes === '' ? [] : [`Also, ${notes}.`])].join(' ')}`;
+  return `warning: ${[...sentences, ...(modes === null ? [] : [`Also, ${modes}.`])].join(' ')}`;
 }
 
 function adviseOnLowerCounters({ task }: TransferCommand): string {

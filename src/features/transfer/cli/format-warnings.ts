@@ -25,14 +25,11 @@ const isPrintable = ({ kind }: JobWarning): boolean =>
 
 export const listPrintableJobWarnings = ({ warnings = [] }: JobResult): JobWarning[] => warnings.filter(isPrintable);
 
-/** Returns the notices about a job's output. The secrets of a job that is not an export are in its archive. */
-export function listCautions({ task }: TransferCommand, result: JobResult, hasArchive: boolean): string[] {
-  const cautions = (result.cautions ?? []).map(getJobWarningMessageParams).flatMap(({ key, paths }) => {
-    if (key === 'sequence' || task.verb === 'export')
-      return fillTemplate(ENGLISH_JOB_WARNING_MESSAGES[`caution.${key}`], { paths });
-    const others = key === 'moreSecrets' ? ' and other znodes' : '';
-    return hasArchive ? `the archive is not encrypted, and may contain secrets in ${paths}${others}` : [];
-  });
+/** Returns the notices about an export's file, and about the server's heap. */
+export function listCautions(result: JobResult): string[] {
+  const cautions = (result.cautions ?? [])
+    .map(getJobWarningMessageParams)
+    .map(({ key, paths }) => fillTemplate(ENGLISH_JOB_WARNING_MESSAGES[`caution.${key}`], { paths }));
   const heap = describeWriteHeap(result.serverHeapBytes);
   if (heap !== null) cautions.push(`warning: ${toEnglish(heap)}`);
   return cautions;

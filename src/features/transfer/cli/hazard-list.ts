@@ -3,6 +3,7 @@
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { describeHazard, describeHazardWithAdvice } from '#core/model/hazard-refusal.ts';
 import { HAZARDS, type HazardFinding } from '#core/model/hazards.ts';
+import { maskNamesInMessage } from '#core/values/readable-names.ts';
 import type { TransferOperationAndOperands } from './parsed-command.ts';
 
 /** A plan is applied only whole, so its command would reject `--keep-going`. */
@@ -18,7 +19,16 @@ export function formatHazardList(
     const { text } = rejectsOption(task, finding) ? describeHazard(finding) : describeHazardWithAdvice(finding);
     return `  - ${toSingleLine(text)}\n`;
   });
-  return `zooscope: ${title}:\n${lines.join('')}`;
+  return maskNamesInMessage(`zooscope: ${title}:\n${lines.join('')}`);
+}
+
+export function formatRefusal(
+  findings: readonly HazardFinding[],
+  task: TransferOperationAndOperands,
+  dryRun: boolean,
+): string {
+  const verdict = dryRun ? 'would be refused, unless you fix or accept these problems' : 'was refused';
+  return formatHazardList(`the ${task.verb} ${verdict}`, findings, task);
 }
 
 export const toHazardsJson = (findings: readonly HazardFinding[], task?: TransferOperationAndOperands) =>

@@ -10,6 +10,7 @@ import { toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { HazardRefusal } from '#core/model/hazard-refusal.ts';
 import { omitRepeatedWarnings } from '#core/model/hazards.ts';
+import { maskNamesInMessage } from '#core/values/readable-names.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { STANDARD_STREAM_ARGUMENT } from '#platform/transfer/standard-streams.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
@@ -28,7 +29,7 @@ import { confirmFilteredDeletion } from './filtered-delete.ts';
 import { listCounterWarnings } from './format-counters.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import { chooseExitCode, countIncompleteNodes, hasStoppedOnConflict, type IncompleteNodeCounts } from './exit-code.ts';
-import { formatHazardList, formatPlanMismatch, toHazardsJson } from './hazard-list.ts';
+import { formatPlanMismatch, formatRefusal, toHazardsJson } from './hazard-list.ts';
 import { createHazardPrompt } from './hazard-prompt.ts';
 import { listenForTerminationSignals } from './interruption.ts';
 import { openJobFolderOrWarn, type TransferJobFolder } from './job-folder.ts';
@@ -95,7 +96,7 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
   const options: RunOptions = {
     ...rawOptions,
     stdout: createControlCharEscapingPrinter(rawOptions.stdout),
-    stderr: createControlCharEscapingPrinter(rawOptions.stderr),
+    stderr: createControlCharEscapingPrinter((text) => rawOptions.stderr(maskNamesInMessage(text))),
     writeRawStderr: rawOptions.stderr,
   };
   const { command } = options;
@@ -136,7 +137,7 @@ function reportRefusal(error: UsageError, { command, reportError, stdout, stderr
   };
   if (!(error instanceof HazardRefusal)) return reportError(error, end);
 
-  stderr(formatHazardList(`the ${command.task.verb} was refused`, error.findings, command.task));
+  stderr(formatRefusal(error.findings, command.task, false));
   if (error.code === 'LargeValues' && command.settings.resume === 'resume')
     stderr('zooscope: a resumed job continues its archive. To do without it, use --restart --no-archive\n');
   if (command.settings.json)
@@ -170,7 +171,7 @@ async function runInFolder(sides: TransferSourceAndTarget, options: RunOptions):
     await applyResumeOption(sides, options, folder);
     const outcome = await runJob(sides, options, folder);
     keep = outcome.keep;
-    const isUnverified = folder.isRouteUnknown && isResumedRun(options.command, folder) && outcome.exitCode === 0;
+    const isUnverified = needsCheck(options.command, folder) && outcome.exitCode === 0;
     return isUnverified ? await verifyResumedJob(sides, options) : outcome.exitCode;
   } catch (error) {
     // A declined question must not make the next run look interrupted.
@@ -244,13 +245,10 @@ function printWarningsAndFailure(
       ...listGitWarnings(jobResult.localFiles),
     ])
       stderr(`zooscope: warning: ${text}\n`);
-  if (!settings.quiet) for (const text of listCautions(command, jobResult, hasArchive)) stderr(`zooscope: ${text}\n`);
+  if (!settings.quiet) for (const text of listCautions(jobResult)) stderr(`zooscope: ${text}\n`);
   for (const text of listSkippedAclHints(command, jobResult)) stderr(`zooscope: ${text}\n`);
   for (const text of describeUnprovedResult(task, jobResult)) stderr(`zooscope: ${text}\n`);
-  if (hazards.length > 0 && listsItems)
-    stderr(
-      formatHazardList(settings.dryRun ? 'a script would be refused' : `the ${task.verb} was refused`, hazards, task),
-    );
+  if (hazards.length > 0 && listsItems) stderr(formatRefusal(hazards, task, settings.dryRun));
   if (failure?.code === 'PlanMismatch') stderr(formatPlanMismatch(failure));
   else if (failure !== null && state === 'stopped' && !(failure instanceof HazardRefusal))
     stderr(`zooscope: ${toSingleLine(failure.message)}${formatConflictAdvice(command, jobResult, hasArchive)}\n`);
@@ -266,6 +264,9 @@ interface JobRunResult {
 
 const isResumedRun = ({ settings }: TransferCommand, folder: TransferJobFolder | null): boolean =>
   folder?.interrupted === true && settings.resume === 'resume';
+
+const needsCheck = (command: TransferCommand, folder: TransferJobFolder | null): boolean =>
+  folder?.isRouteUnknown === true && isResumedRun(command, folder) && ['import', 'copy'].includes(command.task.verb);
 
 async function runJob(
   sides: TransferSourceAndTarget,
@@ -338,7 +339,8 @@ function createTextReport(
   const { task, settings } = command;
   const write = exportsToStdout(task) ? stderr : stdout;
   const hasEarlierRun = command.hasEarlierRun === true || isResumedRun(command, folder);
-  return createTextTransferReport({ task, dryRun: settings.dryRun, hasEarlierRun, isTty, write });
+  const awaitsCheck = needsCheck(command, folder);
+  return createTextTransferReport({ task, dryRun: settings.dryRun, hasEarlierRun, awaitsCheck, isTty, write });
 }
 
 async function executeJob(
@@ -468,7 +470,7 @@ async function reportJobEnd(
   // If a usage error prevented the job from starting, print only the error and no summary.
   const hasStarted = !settings.dryRun && Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);
   if (settings.json || exitCode !== EXIT_USAGE || hasStarted)
-    report.end(jobResult, keep, archive, settings.dryRun && !settings.json ? undefined : deleted);
+    report.end(jobResult, keep, archive, settings.dryRun && !settings.json ? undefined : deleted, exitCode);
   else printDenials(jobResult, options);
   printWarningsAndFailure(jobResult, warnings, options, archive !== null);
 

@@ -5,7 +5,8 @@
 import { formatByteSize, formatCount, formatElapsedTime } from '#core/base/units.ts';
 import type { Atomicity } from '#core/model/atomicity.ts';
 import { labelHazard } from '#core/model/hazard-refusal.ts';
-import type { HazardKind } from '#core/model/hazards.ts';
+import { failsDryRun, type HazardKind } from '#core/model/hazards.ts';
+import { describeReason, summarizeReason } from '#core/model/result-reasons.ts';
 import { getSkipRule } from '#core/model/skip-reasons.ts';
 import { countUncompared, formatWarningPaths, isUncomparedKind } from '#core/model/job-warnings.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
@@ -14,6 +15,7 @@ import { failsComparison } from '#core/model/strict-comparison.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { JobResult, JobNodeResult } from '#core/transfer/api.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
+import { maskNamesInMessage } from '#core/values/readable-names.ts';
 import type { ArchiveSummary } from './archive.ts';
 import type { DeletedZnodeList } from './deleted-znodes.ts';
 import { hasStoppedOnConflict } from './exit-code.ts';
@@ -30,8 +32,15 @@ export interface TransferReport {
    * Writes the final summary.
    *
    * @param isResumable Whether the job can be continued with `--resume`.
+   * @param exitCode The command's exit code, with which the text must agree.
    */
-  end(end: JobResult, isResumable: boolean, archive?: ArchiveSummary | null, deleted?: DeletedZnodeList): void;
+  end(
+    end: JobResult,
+    isResumable: boolean,
+    archive?: ArchiveSummary | null,
+    deleted?: DeletedZnodeList,
+    exitCode?: number,
+  ): void;
 }
 
 export interface TextTransferReportOptions {
@@ -41,6 +50,8 @@ export interface TextTransferReportOptions {
   readonly undoTitle?: string | undefined;
   /** Whether the job continues an earlier run, whose writes its counts may miss. */
   readonly hasEarlierRun: boolean;
+  /** Whether a check follows the job, and decides the exit code. */
+  readonly awaitsCheck?: boolean;
   /** The deletion of one znode prints its undo command only at a terminal, like `set`. */
   readonly isTty?: boolean;
   readonly write: (text: string) => void;
@@ -74,7 +85,8 @@ const STEPWISE_REASONS: Readonly<Record<Exclude<Atomicity, 'atomic'>, string>> =
 
 /** Creates a report that writes plain text lines. */
 export function createTextTransferReport(options: TextTransferReportOptions): TransferReport {
-  const { task, dryRun, write } = options;
+  const { task, dryRun } = options;
+  const write = (text: string): void => options.write(maskNamesInMessage(text));
   const printsUndo = !('isLeaf' in task) || options.isTty === true;
   let mayHaveWritten = options.hasEarlierRun;
   return {
@@ -87,10 +99,10 @@ export function createTextTransferReport(options: TextTransferReportOptions): Tr
         if (line !== null) write(`${[line, ...formatPatch(item, PATCH_LABELS)].join('\n')}\n`);
       }
     },
-    end: (end, isResumable, archive = null, deleted) =>
+    end: (end, isResumable, archive = null, deleted, exitCode = 0) =>
       write(
         [
-          ...formatSummary(end, options, isResumable),
+          ...formatSummary(end, options, isResumable, exitCode),
           ...('isLeaf' in task ? [] : formatDeleted(end, deleted, printsUndo ? archive : null)),
           ...(printsUndo && (mayHaveWritten || !hasWrittenNothing(end)) ? formatArchive(archive, end) : []),
         ]
@@ -155,7 +167,7 @@ export function formatTransferItem(
   const detail = [
     differences.map((each) => DIFFERENCE_LABELS[each]).join(', '),
     kind === 'persistent' ? '' : kind,
-    reason ?? '',
+    reason === null ? '' : summarizeReason(item),
     differences.includes('counter') ? (message ?? '') : '',
     ...listItemWarnings(item),
   ]
@@ -197,37 +209,57 @@ function getReportRoot(task: TransferOperationAndOperands, reason: JobNodeResult
 function formatReason(reason: string | null, message: string | null): string {
   // A server error's message has the code and the path, which the line already shows.
   const text = message === null ? null : toSingleLine(message).split(` (${reason})`)[0];
-  return [reason, text].filter((each) => each !== null).join(': ');
+  return describeReason({ reason, message: text ?? null });
 }
 
 /** The summary of a write is brief, because the undo command follows it. */
 const isWrite = ({ task, dryRun }: TextTransferReportOptions): boolean =>
   !dryRun && task.verb !== 'export' && task.verb !== 'diff';
 
-function formatOutcome(end: JobResult, options: TextTransferReportOptions): string[] {
+/** Only a job that exits with 0 is `done`. */
+function describeState(
+  end: JobResult,
+  { task, dryRun, awaitsCheck }: TextTransferReportOptions,
+  exitCode: number,
+): string {
+  if (dryRun && hasStoppedOnConflict(end)) return 'would stop at a conflict';
+  if (end.state !== 'done') return end.state;
+  if (exitCode === 0) return awaitsCheck === true ? 'not checked yet' : 'done';
+
+  const { create, change, remove } = end.progress.counts;
+  if (task.verb === 'diff') return create + change + remove > 0 ? 'different' : 'not compared in full';
+  if (dryRun) return failsDryRun(end.hazards) ? 'would be refused' : 'would be incomplete';
+  return end.mayMixStates ? 'may be inconsistent' : 'incomplete';
+}
+
+function formatOutcome(end: JobResult, options: TextTransferReportOptions, exitCode: number): string[] {
   const { task, dryRun, undoTitle } = options;
   const {
     state,
     progress: { nodes, bytes, elapsedMs },
   } = end;
-  const title = undoTitle ?? formatTitle(task);
+  const heading = `${undoTitle ?? formatTitle(task)}: ${describeState(end, options, exitCode)}`;
   const counts =
     formatCounts(task, end, state === 'done' && !dryRun) ||
     (state === 'done' ? 'nothing to do' : 'no znodes were processed');
-  if (isWrite(options)) return [`${title}: ${state} (${counts})`];
+  if (isWrite(options)) return [`${heading} (${counts})`];
   const rate = elapsedMs > 0 ? `, ${formatCount((nodes * 1000) / elapsedMs)}/s` : '';
   return [
-    `${title}: ${dryRun && hasStoppedOnConflict(end) ? 'would stop at a conflict' : state}${dryRun ? ' (dry run, nothing was written)' : ''}`,
+    `${heading}${dryRun ? ' (dry run, nothing was written)' : ''}`,
     `  ${formatNodeCount(nodes)}, ${formatByteSize(bytes)}, in ${formatElapsedTime(elapsedMs)}${rate}`,
     `  ${counts}`,
   ];
 }
 
-function formatSummary(end: JobResult, options: TextTransferReportOptions, isResumable: boolean): string[] {
+function formatSummary(
+  end: JobResult,
+  options: TextTransferReportOptions,
+  isResumable: boolean,
+  exitCode: number,
+): string[] {
   const { task, dryRun } = options;
-  const isUndo = options.undoTitle !== undefined;
   return [
-    ...formatOutcome(end, options),
+    ...formatOutcome(end, options, exitCode),
     ...(dryRun ? formatFilterPreview(end) : []),
     ...formatAtomicity(end),
     ...formatParents(end, dryRun),
@@ -235,7 +267,7 @@ function formatSummary(end: JobResult, options: TextTransferReportOptions, isRes
     ...formatSkipReasons(end),
     ...formatUncompared(end, task),
     ...(task.verb === 'export' ? formatLocalFileChanges(end.localFiles, task.file) : []),
-    ...formatCounterSummary(task, end.counters, { dryRun, isUndo }).map((line) => `  ${line}`),
+    ...formatCounterSummary(task, end.counters, dryRun).map((line) => `  ${line}`),
     ...formatZxids(end, options),
     ...formatChangesDuringRun(end),
     ...formatExpiredSessions(end),
@@ -268,10 +300,13 @@ function formatParents({ createdParents, deletedParents }: JobResult, dryRun: bo
   ];
 }
 
+const labelSkipReason = (reason: string): string =>
+  getSkipRule(reason).label ?? `(${summarizeReason({ reason, message: null })})`;
+
 function formatSkipReasons({ progress }: JobResult): string[] {
   const reasons = Object.entries(progress.leftOut)
     .filter(([, count]) => count > 0)
-    .map(([reason, count]) => `${formatCount(count)} ${getSkipRule(reason).label ?? reason}`);
+    .map(([reason, count]) => `${formatCount(count)} ${labelSkipReason(reason)}`);
   return reasons.length === 0 ? [] : [`  skipped: ${reasons.join(', ')}`];
 }
 

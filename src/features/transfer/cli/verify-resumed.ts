@@ -20,8 +20,6 @@ interface VerificationOptions extends Omit<Parameters<typeof prepareTransferJobS
 
 /** Repeats the finished job as a dry run, and returns the exit code. */
 export async function verifyResumedJob(sides: TransferSourceAndTarget, options: VerificationOptions): Promise<number> {
-  if (options.command.task.verb !== 'import' && options.command.task.verb !== 'copy') return 0;
-
   const command = { ...options.command, settings: { ...options.command.settings, dryRun: true } };
   const signal = new AbortController().signal;
   if (!command.settings.quiet) options.stderr('zooscope: checking the znodes that the interrupted run has written\n');

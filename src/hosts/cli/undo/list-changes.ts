@@ -13,6 +13,7 @@ import type { CliRunContext } from '#app/shared/cli/run-context.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
 import { formatCount } from '#core/base/units.ts';
 import { escapeControlCharacters, escapeForDisplay } from '#core/model/display-escape.ts';
+import { maskZnodeNames } from '#core/values/readable-names.ts';
 import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
 
 const MAX_LISTED = 20;
@@ -62,7 +63,7 @@ export function printChanges(operations: readonly HistoryOperation[], { deps }: 
       kind,
       isPartial ? `${state} (partial archive)` : state,
       escapeControlCharacters(ensemble),
-      escapeForDisplay(path),
+      escapeForDisplay(maskZnodeNames(path)),
       origin,
     ]);
   if (rows.length === 0) deps.stderr('zooscope: the history has no changes\n');

@@ -18,6 +18,7 @@ import { escapeForDisplay, toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { listAcceptedHazards, type HazardKind } from '#core/model/hazards.ts';
 import type { JobNodeResult, JobResult } from '#core/transfer/api.ts';
+import { maskZnodeNames } from '#core/values/readable-names.ts';
 import { DeletedZnodeList } from '#features/transfer/cli/deleted-znodes.ts';
 import { EXIT_TRANSFER_INCOMPLETE, getTransferExitCode } from '#features/transfer/cli/exit-code.ts';
 import { addFailureHints } from '#features/transfer/cli/failure-hints.ts';
@@ -134,12 +135,13 @@ export class SideUndo {
     const result = await addFailureHints(ended.result, sides, sides.command);
     const { undoId } = ended;
     const archive = json === true && undoId !== undefined ? { undoId, needsAuth: command.auth.length > 0 } : null;
-    report.end(result, result.resumable && !dryRun, archive, dryRun && json !== true ? undefined : deleted);
+    const exitCode = this.#chooseExitCode(result, ended);
+    report.end(result, result.resumable && !dryRun, archive, dryRun && json !== true ? undefined : deleted, exitCode);
     if (!this.#hasNamedTables) this.#warnAboutTables(ended);
     for (const text of listAdvice(result, ended.reasons)) deps.stderr(`zooscope: ${text}\n`);
     if (result.failure !== null && result.state === 'stopped')
       deps.stderr(`zooscope: ${toSingleLine(result.failure.message)}\n`);
-    return this.#chooseExitCode(result, ended);
+    return exitCode;
   }
 
   #warnAboutTables({ unequalTables: paths }: EndedPass): void {
@@ -207,7 +209,7 @@ export class SideUndo {
   /** @throws UsageError NotConfirmed if the user declines. */
   async #ask({ progress: { counts } }: JobResult): Promise<void> {
     const { hooks, name } = this.#undo;
-    const place = `${this.#connection.connect} ${escapeForDisplay(this.#operation.path)}`;
+    const place = `${this.#connection.connect} ${escapeForDisplay(maskZnodeNames(this.#operation.path))}`;
     const writes = `${formatNodeCount(counts.create + counts.change)} to restore, ${counts.remove} to delete`;
     if (await askYesOrNo(hooks.terminal, `Undo the ${name} in ${place} (${writes})?`)) return;
 

@@ -159,7 +159,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   leftNode: 'Skipped {path} ({reason})',
   incompleteNode: 'Did not finish {path} ({reason})',
   ...ENGLISH_JOB_WARNING_MESSAGES,
-  wouldBeRefused: 'A script would be refused for these reasons. Nothing was written.',
+  wouldBeRefused: 'The command would be refused, unless you fix or accept these problems. Nothing was written.',
   previewFailed:
     'Nothing was written, because the command would fail for {nodes} {nodes|znode|znodes}. If a permission is missing, run "addauth" first. Otherwise, run the command on the subtrees without {nodes|that znode|those znodes}.',
   notAll: 'The operation failed for {nodes} {nodes|znode|znodes}.',

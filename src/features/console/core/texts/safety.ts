@@ -72,7 +72,6 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'The subtree changed during the export and consistency was not proved, so znodes may be missing or outdated. Export it again when it is quiet, or accept such an export with --no-consistent.',
   hashesHidden:
     'The passwords in some ACLs may differ, because their digest hashes are hidden. Add credentials with ADMIN permission, or accept hidden hashes with --no-strict.',
-  countersSkipped: 'The sequence counters of {paths} are not advanced, because no child is sequential.',
   countersCollide:
     'Creating sequential znodes below {paths} will fail with NodeExists, because existing children have the next numbers.',
   countersUnknown:

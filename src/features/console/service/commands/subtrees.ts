@@ -28,6 +28,7 @@ import { findNearMiss } from '#core/filter/near-misses/find-near-miss.ts';
 import { MAX_SAMPLE_PATHS } from '#core/filter/preview.ts';
 import { quoteFilterText } from '#core/filter/tokenizer.ts';
 import { failsComparison } from '#core/model/strict-comparison.ts';
+import { maskZnodeNames } from '#core/values/readable-names.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { COUNTER_FLAGS, parseKeepCounters } from '../writing/counter-flags.ts';
 import { formatHazardFlags } from '../writing/hazard-flags.ts';
@@ -305,7 +306,7 @@ async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
       const what =
         differences.some((each) => each !== 'data') && action === 'change' ? ` (${differences.join(', ')})` : '';
       const fields = { path, action, differences, ...details };
-      call.printResult(`${signs[action]} ${escapeForDisplay(path || '.')}${what}`, fields);
+      call.printResult(`${signs[action]} ${escapeForDisplay(maskZnodeNames(path || '.'))}${what}`, fields);
       printPatch(call, details);
     },
   );

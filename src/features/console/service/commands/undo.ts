@@ -23,6 +23,7 @@ import {
 import { UNKNOWN_SEQUENCE_SUFFIX } from '#app/history/service/read-before-image.ts';
 import { findCommonRootOfOperation } from '#app/history/core/changes.ts';
 import { didUndoRestoreZnode } from '#app/history/service/undo-rules.ts';
+import { describeReason } from '#core/model/result-reasons.ts';
 import { createCommandError, type ConsoleError } from '../console-error.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { UndoSideDeps } from '../ports.ts';
@@ -250,7 +251,7 @@ function explainReason(
   { reason, message }: Pick<JobNodeResult, 'reason' | 'message'>,
 ): string {
   const key = `undoReason.${reason ?? ''}`;
-  return isConsoleTextKey(key) ? call.text(key) : (message ?? reason ?? '');
+  return isConsoleTextKey(key) ? call.text(key) : (message ?? describeReason({ reason, message }));
 }
 
 /** @throws ConsoleError unless the console is on the ensemble on which the operation ran, or may be. */

@@ -7,6 +7,7 @@ import { isWrittenWithoutAcl } from '#core/model/skip-reasons.ts';
 import { findCommonAncestor, getZnodeName } from '#core/model/znode-path.ts';
 import type { HazardAnswer, JobNodeResult, JobOptions, JobResult, JobSpec } from '#core/transfer/api.ts';
 import { planAskAndApply, type Consent, type JobPlan } from '#core/transfer/driver.ts';
+import { maskZnodeNames } from '#core/values/readable-names.ts';
 import { createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
@@ -211,7 +212,8 @@ async function applyPlan(
   const deleted: SampledChange[] = [];
   const onItem = ({ action }: JobNodeResult, path: string): void => {
     call.state.seen.delete(path);
-    if (call.args.isEnabled('verbose')) call.printResult([`${action} `, toZnodeLinkSegment(path)], { action, path });
+    if (call.args.isEnabled('verbose'))
+      call.printResult([`${action} `, toZnodeLinkSegment(path, maskZnodeNames(path))], { action, path });
     else if (action === 'remove' && work.kind !== 'move' && deleted.length < MAX_LISTED_PATHS)
       deleted.push({ path, action });
   };

@@ -9,6 +9,7 @@ import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { describeHazard } from '#core/model/hazard-refusal.ts';
 import type { HazardFinding } from '#core/model/hazards.ts';
 import { formatWarningPaths, type JobWarning } from '#core/model/job-warnings.ts';
+import { describeReason } from '#core/model/result-reasons.ts';
 import { countExpectedSkips } from '#core/model/skip-reasons.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import type {
@@ -100,7 +101,7 @@ export async function runConsoleJob(
         if ((item.action !== 'fail' && item.action !== 'leave') || item.reason === 'system') continue;
         if (item.reason === 'exists') existing++;
         const key = item.reason === 'partlyWritten' ? 'incompleteNode' : 'leftNode';
-        if (skippedCount++ < MAX_LISTED_PATHS) call.note(key, { path, reason: item.message ?? item.reason ?? '' });
+        if (skippedCount++ < MAX_LISTED_PATHS) call.note(key, { path, reason: item.message ?? describeReason(item) });
       }
     },
   });
@@ -152,12 +153,11 @@ export function printCountersNotKept(
   shown?: JobResult['counters'],
 ): void {
   if (counters === undefined) return;
-  const { lost, skipped } = splitLowerCounters(counters);
+  const { lost } = splitLowerCounters(counters);
   const known = shown && splitLowerCounters(shown);
 
   if (lost.count > (known?.lost.count ?? 0)) call.warn('countersNotKept', { paths: formatCounterPaths(lost) });
   if (counters.unknown > (shown?.unknown ?? 0)) call.warn('countersUnknown', { nodes: counters.unknown });
-  if (skipped.count > (known?.skipped.count ?? 0)) call.note('countersSkipped', { paths: formatCounterPaths(skipped) });
 }
 
 /** The preview of a move is the last chance to choose a command that keeps more. */

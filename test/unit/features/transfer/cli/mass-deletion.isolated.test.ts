@@ -175,7 +175,7 @@ test('a script needs --yes to delete most of the target for a configuration file
   const refusal = { code: 2, err: expect.stringMatching(/would delete 2 of the 3 znodes in the target.* add --yes/) };
   expect(await run(command)).toMatchObject(refusal);
   expect(await run(command, undefined, () => Promise.resolve(true))).toMatchObject(refusal);
-  expect((await run([...command, '--dry-run'])).err).toContain('a script would be refused');
+  expect((await run([...command, '--dry-run'])).err).toContain('would be refused, unless you fix or accept');
   expect(await run(command, 'n')).toMatchObject({ code: 2, asked: expect.stringContaining('2 of the 3') });
   expect([ensemble.dump('/t'), listArchives()]).toEqual([before, []]);
   expect([(await run([...command, '--yes'])).code, ensemble.nodes.has('/t/a')]).toEqual([0, false]);
@@ -232,10 +232,9 @@ test('without ADMIN, a mirror keeps the znodes whose ACL it cannot save, unless 
   expect(ensemble.dump('/t').has('a')).toBe(false);
 });
 
-test('the notice about secrets names the archive, and is omitted with --no-archive', async () => {
+test('an archive with a secret causes no notice', async () => {
   put('/t/password');
-  expect((await run([...mirrorFolder('config', 'password'), '--no-archive'])).err).not.toContain('secrets');
-  expect((await run(mirrorFolder('config'))).err).toContain('the archive is not encrypted, and may contain secrets in');
+  expect(await run(mirrorFolder('config'))).toMatchObject({ code: 0, err: expect.not.stringContaining('secrets') });
 });
 
 test('an import that is cancelled at a question can be repeated without --restart', async () => {

@@ -193,7 +193,7 @@ describe('the exit code', () => {
       onItems([leave, leave]);
       return createJobResult({ progress: progress({ counts: { ...NO_COUNTS, leave: 2 }, leftOut: { exists: 2 } }) });
     });
-    expect(result).toMatchObject({ code: 0, out: expect.stringContaining('skipped  /y/a/b  exists') });
+    expect(result).toMatchObject({ code: 0, out: expect.stringContaining('skipped  /y/a/b  already exists') });
   });
 });
 
@@ -379,7 +379,7 @@ test('the report lists the failures and a summary', async () => {
     });
   });
   expect(result.out).toBe(`failed   /y/a/b  NoAuth: not authorised | at all
-create   /y/a/b  aclMasked
+create   /y/a/b  reading the digest hashes of the ACL requires ADMIN permission
 copy a:1 /x to b:2 /y: stopped (12,000 created, 344 skipped, 1 failed)
   skipped: 344 ephemeral
   2 znodes changed during the run, so the result is not a consistent snapshot

@@ -1,5 +1,7 @@
 /** Messages for subtree jobs: export, import, copy, move, set ACL and compare. */
 
+import { ENGLISH_INCONSISTENCY_REASONS, ENGLISH_RESULT_REASONS } from '#core/model/result-reasons.ts';
+
 export const jobsMessages = {
   running: '{n} {n|job|jobs} running',
   kinds: {
@@ -83,8 +85,6 @@ export const jobsMessages = {
     lower: 'New sequential znodes below {paths} would repeat earlier numbers',
     notRestored:
       'The sequence {n|counter of {n} znode was|counters of {n} znodes were} not restored: {paths}. New sequential znodes there would repeat earlier numbers. An undo restores counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it. After a deletion, it skips znodes without sequential children.',
-    skipped:
-      'The sequence {n|counter of {n} znode is|counters of {n} znodes are} not advanced, because no child is sequential: {paths}.',
     colliding:
       'Creating sequential znodes below {paths} will fail with NodeExists, because existing children have the next numbers.',
     notAdvanced:
@@ -103,13 +103,7 @@ export const jobsMessages = {
     at: 'Consistent at zxid {zxid}',
     unproven: 'Not proven consistent',
     notBecause: 'Not proven consistent: {reason}',
-    reasons: {
-      unsupported: 'the server has no reliable recursive watches',
-      busy: 'the subtree changed too fast',
-      unreadable: 'some znodes are unreadable',
-      disconnected: 'the connection was lost',
-      resumed: 'the export was resumed',
-    },
+    reasons: ENGLISH_INCONSISTENCY_REASONS,
     acls: 'ACL changes send no event, so each ACL is as it was when its znode was read.',
   },
   localFiles: {
@@ -132,61 +126,7 @@ export const jobsMessages = {
     sequence:
       'Sequence counters cannot be copied. As a result, new sequential znodes will sort before the copied znodes or conflict with their names. The affected parent znodes include {paths}.',
   },
-  reasons: {
-    aclRepaired: 'replaces the temporary ACL from an interrupted job',
-    needsLogin: 'The znode’s ACL would not allow this session to create children. Add credentials first.',
-    parentAclUnknown: 'The parent’s ACL cannot be read in full. Add credentials with ADMIN permission on the parent.',
-    parentAclDisjoint:
-      'This ancestor of the selected znodes cannot be created automatically. Its ACL in the source and its parent’s ACL in the target have no permissions in common. To copy this znode, select it too.',
-    exposesValue: 'a private value would get more readers',
-    wouldExpose:
-      'The data was not written, because more clients could read it in the target than in the source. The target’s ACL cannot be changed.',
-    unconfirmed:
-      'The reply to the create request was lost. It is unknown whether this job or another client created the znode.',
-    allOrNothing: 'Not undone, because another znode of the same transaction cannot be.',
-    emptyParent: 'This parent was missing, and was created without data.',
-    parentMissing: 'The parent does not exist. Restore the parent first.',
-    sourceNotRestored: 'This copy stays, because the original znode cannot be restored.',
-    onlyCopy:
-      'The target of the move may have the only copy of a value, so all of it stays. Compare both sides with the source’s connection open, and delete the copy if you do not need it.',
-    notRecorded: 'No backup was recorded, because the znode was not readable.',
-    ephemeral: 'ephemeral znode',
-    system: 'system znode',
-    unreadable: 'no READ permission',
-    notExported: 'it may have been unreadable during the export',
-    excluded: 'excluded',
-    aclHidden: 'not deleted, because its hidden ACL cannot be saved',
-    writesFailed: 'not deleted, because another write failed',
-    settingsUnreadable: 'the values can no longer be compared by setting. Compare again',
-    settingsUnwritable: 'these settings cannot be changed on their own. Edit the znode, or copy it whole',
-    notInPlan: 'not in the plan',
-    notListed: 'not listed in the review, and it needs confirmation',
-    vanished: 'deleted by another client',
-    exists: 'already exists',
-    changed: 'modified in the meantime',
-    aclMasked: 'reading the ACL’s digest hashes requires ADMIN permission',
-    aclChanged: 'the znode’s current ACL was not included in the preview',
-    aclNotSet: 'the server rejected the ACL',
-    partlyWritten: 'only the data or only the ACL was written',
-    kindDiffers: 'the create mode cannot be changed',
-    hasChildren: 'has children',
-    newest: 'kept as newest',
-    inUse: 'still needed by a ClickHouse replica',
-    hashHidden: 'the filter names a digest hash that is hidden without ADMIN permission',
-    unparsed: 'the data is not recognised as JSON, YAML or properties, is ambiguous, or is too large to parse',
-    undecodable: 'the compressed data is corrupt or too large',
-    sourceDeleted: 'another client deleted the source, but its copy still exists',
-    counterNotKept: 'could not advance the sequence counter',
-    equalsSign: 'the zkui format does not support paths that contain “=”',
-    notText: 'binary data',
-    lineEnds: 'the zkui format would change the line endings',
-    redactedValue: 'the data equals zkui’s placeholder for hidden values',
-    noName: 'the zkui format cannot store the root znode',
-    rootData: 'the root of the export has no key for its data',
-    invalidKey: 'the path cannot be a key in this format',
-    duplicateKey: 'another znode has the same key',
-    tooBig: 'larger than jute.maxbuffer',
-  },
+  reasons: ENGLISH_RESULT_REASONS,
   saving: {
     label: 'Choose how to delete',
     readsLargeValues:
@@ -208,6 +148,10 @@ export const jobsMessages = {
     changed: '{n} changed {n|znode|znodes}',
     newest: '{n} {n|znode|znodes} kept as newest',
     inUse: '{n} {n|znode|znodes} in use',
+    below: '{n} below a skipped or failed znode',
+    aclNotStated: '{n} without a safe ACL',
+    age: '{n} with a descendant that fails the age condition',
+    denied: '{n} with a descendant that this session may not delete',
   },
   job: {
     states: {

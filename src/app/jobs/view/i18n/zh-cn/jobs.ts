@@ -70,7 +70,6 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     lower: '在 {paths} 下新建的顺序节点会重复使用之前的序号',
     notRestored:
       '{n} 个节点的顺序计数器未能恢复：{paths}。在其下新建的顺序节点会重复使用之前的序号。撤销只恢复其重新创建的节点的计数器，总共最多推进 10,000 步，且需要 ACL 和配额允许。撤销删除时，会跳过没有顺序子节点的节点。',
-    skipped: '{n} 个节点没有顺序子节点，因此不推进其顺序计数器：{paths}。',
     colliding: '在 {paths} 下创建顺序节点会因 NodeExists 而失败，因为现有子节点已占用后续序号。',
     notAdvanced: '目标中 {n} 个节点的顺序计数器仍低于源节点：{paths}。空容器节点和失败节点的计数器不会被推进。',
     ahead: '目标中 {n} 个节点的顺序计数器高于源节点，且无法调低：{paths}。',
@@ -182,6 +181,10 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     changed: '{n} 个已变更的节点',
     newest: '{n} 个保留的最新节点',
     inUse: '{n} 个正在使用的节点',
+    below: '{n} 个位于已跳过或失败节点之下的节点',
+    aclNotStated: '{n} 个没有安全 ACL 的节点',
+    age: '{n} 个有后代节点不满足时间条件的节点',
+    denied: '{n} 个有后代节点无权删除的节点',
   },
   job: {
     states: {

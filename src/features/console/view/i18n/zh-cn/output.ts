@@ -144,7 +144,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'caution.moreSecrets': '导出文件中的 {paths} 等节点可能包含敏感信息。文件未加密，请妥善保管。',
     'caution.sequence':
       '未复制顺序计数器。在 {paths} 等父节点下新建的顺序节点可能重复使用之前的序号。如需复制计数器，请添加 --keep-counters。',
-    wouldBeRefused: '脚本会因上述原因被拒绝。未写入任何内容。',
+    wouldBeRefused: '除非解决或接受上述问题，否则该命令会被拒绝。未写入任何内容。',
     previewFailed:
       '未写入任何内容，因为该命令会在 {nodes} 个节点上失败。如果缺少权限，请先运行 "addauth"；否则请对不含这些节点的子树运行该命令。',
     notAll: '有 {nodes} 个节点操作失败。',

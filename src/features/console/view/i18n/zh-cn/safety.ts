@@ -66,7 +66,6 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
       '导出期间子树发生了变化，且未能证明一致性，因此可能有节点缺失或已过时。请在子树空闲时重新导出，或添加 --no-consistent 接受这样的导出。',
     hashesHidden:
       '部分 ACL 的摘要哈希被隐藏，其中的密码可能不同。请添加具有 ADMIN 权限的凭据，或添加 --no-strict 接受隐藏的哈希。',
-    countersSkipped: '{paths} 没有顺序子节点，因此不推进其顺序计数器。',
     countersCollide: '在 {paths} 下创建顺序节点会因 NodeExists 而失败，因为现有子节点已占用后续序号。',
     countersUnknown:
       '{nodes} 个节点的顺序计数器可能被重置。在 ClickHouse Keeper 上，或没有节点的读取权限时，无法读取计数器。',

@@ -30,7 +30,7 @@ export const hazard: BackendTranslations<typeof hazardMessages> = {
     secretReplaced: '{n} 个节点中的敏感信息已替换为占位符：{paths}。',
     valueEmptied: '{n} 个值无法检查是否含有敏感信息，已置空：{paths}。',
     secretsMayRemain: '名称普通的敏感信息仍会保留。分享前请检查 {paths} 的副本。',
-    placeholders: '来源中的敏感信息已替换为占位符 REDACTED。在 {paths} 中，占位符就是普通的值。',
+    placeholders: '来源导出时已去除敏感信息，因此子树 {paths} 中的相应位置将写入 REDACTED 一词。',
     replacesSecret: 'REDACTED、CHANGEME 等占位符将覆盖 {n} 个节点中真实的敏感信息：{paths}。',
     flatKeys: '新键采用扁平结构，与 {paths} 的现有键一致。',
     keptAsTyped: '{n} 个节点保留了文件中的原始文本，而 Spring 直接读取该文件时会转换这些文本（如 010、no）：{paths}。',
