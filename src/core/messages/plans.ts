@@ -7,6 +7,8 @@ export const planMessages = defineMessages('plan', {
   notPlan: '{file} is not a plan that Zooscope has saved',
   truncated: '{file} is incomplete, because its last line is missing. Save the plan again',
   tooLarge: 'a plan holds at most {znodes} znodes and {size} of text. Split the change into several plans',
+  secretInPath:
+    "no plan was saved, because it would show the secret in a znode's name: {paths}. Leave such znodes out, for example with --exclude {pattern}",
   notOpen: '{file} is no longer open. Open the plan again',
   duplicate: 'it lists {path} twice',
 

@@ -1,6 +1,6 @@
 /** Runs the guide to deployments, and the options that it uses, on an Apache server and without ADMIN permission. */
 
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { toDigestId } from '../../sim/review/model.ts';
@@ -47,11 +47,25 @@ async function expectExit(code: number, args: readonly string[], env: Record<str
   return { ...result, all: result.out + result.err };
 }
 
-/** Runs the commands of one section of the guide in the repository. */
-async function runSection(title: string, repository: string, env: Record<string, string> = {}) {
+/** Returns the commands of one section of the guide, none of which may accept a hazard. */
+function readSection(title: string): string {
   const guide = readFileSync(join(import.meta.dirname, '../../../docs/deploy.md'), 'utf8');
-  const commands = /```sh\n([^]*?)```/.exec(guide.slice(guide.indexOf(`## ${title}`)))![1]!;
-  return runShell(commands.replaceAll('zk1:2181 /shop', at('/shop').join(' ')), repository, env);
+  const commands = /```sh\n([^]*?)```/.exec(guide.slice(guide.indexOf(`## ${title}\n`)))![1]!;
+  expect(commands).not.toContain('--accept');
+  return commands.replaceAll('zk1:2181 /shop', at('/shop').join(' '));
+}
+
+async function expectSection(title: string, repository: string, env: Record<string, string> = {}) {
+  const result = await runShell(readSection(title), repository, env);
+  expect(result, `${title}: ${result.out}${result.err}`).toMatchObject({ code: 0 });
+  return result;
+}
+
+/** Checks the whole tree, and reads each of its znodes with the application's own login. */
+async function expectApplicationReads(values: Record<string, string>): Promise<void> {
+  expect(await readValues()).toEqual(values);
+  const commands = Object.keys(values).flatMap((path) => ['-c', `get ${world.root}/${path}`]);
+  await expectExit(0, ['sh', world.address, ...commands], READER);
 }
 
 function runShell(commands: string, repository: string, env: Record<string, string> = {}) {
@@ -69,44 +83,66 @@ function runShell(commands: string, repository: string, env: Record<string, stri
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'saved plans', () => {
   useScriptServer();
 
-  test('the guide takes a change from git to production and back', async () => {
-    await create({ shop: '', 'shop/application.yml': yaml(10, 'prod-s3cr3t') }, SHOP_ACL);
+  test('the guide takes a release from git to production and back, and the application can always read it', async () => {
+    await create({ shop: '', 'shop/application.yml': yaml(10, 'prod-s3cr3t'), 'shop/old.txt': 'old\n' }, SHOP_ACL);
     const before = await readValues();
     const repository = join(world.home, 'repository');
+    const edit = (name: string, text: string): void => writeFileSync(join(repository, 'config', name), text);
     mkdirSync(join(repository, 'config'), { recursive: true });
-    writeFileSync(join(repository, 'config/application.yml'), yaml(10, 'CHANGE-ME'));
+    edit('application.yml', yaml(10, 'CHANGE-ME'));
+    edit('old.txt', 'old\n');
     await runShell('git init -q; git add .; git commit -qm First', repository);
-    writeFileSync(join(repository, 'config/application.yml'), yaml(20, 'CHANGE-ME'));
-    writeFileSync(join(repository, 'config/mail.properties'), 'host=smtp\nmail.password=mail-s3cr3t\n');
 
-    const planned = await runSection('Plan on the pull request', repository, READER);
-    expect(planned, planned.err).toMatchObject({ code: 0 });
-    expect(await readValues()).toEqual(before);
+    const added = { 'mail.properties': 'host=smtp\nmail.password=mail-s3cr3t\n', 'motd.txt': 'one \n\ntwo\n' };
+    const released = {
+      shop: '',
+      'shop/application.yml': yaml(20, 'prod-s3cr3t'),
+      'shop/mail.properties': added['mail.properties'],
+      'shop/motd.txt': added['motd.txt'],
+    };
+    edit('application.yml', yaml(20, 'CHANGE-ME'));
+    for (const [name, text] of Object.entries(added)) edit(name, text);
+    rmSync(join(repository, 'config/old.txt'));
+
+    await expectSection('Plan on the pull request', repository, READER);
+    await expectApplicationReads(before);
     const plan = readFileSync(join(repository, 'release.plan'), 'utf8');
     expect(plan).toContain("      - key: db.pool\n        old: '10'\n        new: '20'\n");
     expect(plan).toContain('digest:deploy:x:cdrw');
     expect(plan).not.toMatch(/s3cr3t|CHANGE-ME/);
     expect(plan).not.toContain(toDigestId('app:one'));
+    writeFileSync(join(repository, 'release.plan'), plan.replace(/[ \t]+$/gm, ''));
 
-    const clone = join(world.home, 'clone');
-    cpSync(repository, clone, { recursive: true });
-    const applied = await runSection('Apply on merge', clone);
-    expect(applied, applied.err).toMatchObject({
-      code: 0,
-      out: expect.stringContaining('in one transaction') as string,
-    });
-    expect((await readValues())['shop/application.yml']).toBe(yaml(20, 'prod-s3cr3t'));
-    expect((await world.superuser.getACL(`${world.root}/shop/mail.properties`)).acl).toEqual(parseAclList(SHOP_ACL));
-    const again = await runSection('Apply on merge', clone);
-    expect(again, again.err).toMatchObject({ code: 0 });
-    expect(await runSection('Check for drift', clone, READER)).toMatchObject({ code: 0 });
+    const kept = { ZOOSCOPE_HOME: join(world.home, 'kept') };
+    const { out } = await expectSection('Apply on merge', repository, kept);
+    expect(out).toContain('in one transaction');
+    await expectApplicationReads(released);
+    await expectSection('Apply on merge', repository);
+    await expectSection('Check for drift', repository, READER);
 
-    const reverted = await runSection('Roll back', clone);
-    expect(reverted, reverted.err).toMatchObject({ code: 0 });
-    expect(await readValues()).toEqual(before);
+    const undo = readSection('Roll back').replace('5e6f7a8b', /zooscope undo (\w+)/.exec(out)![1]!);
+    const undone = await runShell(undo, repository, kept);
+    expect(undone, undone.out + undone.err).toMatchObject({ code: 0 });
+    await expectApplicationReads(before);
+    expect((await world.superuser.getACL(`${world.root}/shop/old.txt`)).acl).toEqual(parseAclList(SHOP_ACL));
+
+    await runShell('git revert --no-edit HEAD; git revert --no-commit HEAD', repository);
+    await expectSection('Plan on the pull request', repository, READER);
+    await expectSection('Apply on merge', repository);
+    await expectApplicationReads(released);
+
+    // A pull request changes a file, and forgets its plan.
+    edit('late.txt', 'late');
+    const forgotten = await runShell(readSection('Apply on merge'), repository);
+    expect(forgotten).toMatchObject({ code: 2, err: expect.stringContaining('late.txt') as string });
+    await expectApplicationReads(released);
+    rmSync(join(repository, 'config/late.txt'));
+
+    await expectSection('Roll back without the data folder', repository);
+    await expectApplicationReads(before);
 
     await set('shop/application.yml', yaml(99, 'prod-s3cr3t'));
-    const drift = await runSection('Check for drift', clone, READER);
+    const drift = await runShell(readSection('Check for drift'), repository, READER);
     expect(drift).toMatchObject({ code: 1, out: expect.stringContaining('+ db.pool: 99') as string });
   });
 
@@ -286,6 +322,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'saved plans', () => {
     expect(await readValues()).toEqual(deployed);
     expect(await runShell(`cd windows; ${command} --plan ../release.plan`, world.home)).toMatchObject({ code: 0 });
     expect(await readValues()).toEqual(deployed);
+  });
+
+  test('a path with a secret is not listed, and the suggested pattern leaves it out', async () => {
+    const provider = (query: string): string => encodeURIComponent(`dubbo://10.0.0.7:20880/shop.Cart?${query}`);
+    await create({ a: '', 'a/flag': 'on', 'a/providers': '', [`a/providers/${provider('token=s3cr3t')}`]: '', b: '' });
+    await create({ [`a/${provider('version=1')}`]: '' });
+    const command = ['copy', ...at('/a'), ...at('/b')];
+
+    const { all } = await expectExit(2, save(...command));
+    expect([all.includes('s3cr3t'), existsSync(planFile())]).toEqual([false, false]);
+    await expectExit(0, save(...command, '--exclude', /--exclude '(.*)'/.exec(all)![1]!));
+    expect(readPlan()).not.toContain('s3cr3t');
+    expect(readPlan()).toContain(provider('version=1'));
+    await expectExit(0, apply(...command));
   });
 
   test('a later release does not count as the result of an earlier plan', async () => {

@@ -254,6 +254,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'git add config': DEPLOYMENT,
   'git commit': DEPLOYMENT,
   'git revert': DEPLOYMENT,
+  'zooscope undo 5e6f7a8b': DEPLOYMENT,
   'git init zk-config': { says: /Initialized empty Git repository/ },
   "echo '* -text'": { check: 'git -C zk-config check-attr text app/config', says: /text: unset/ },
   'zooscope export zk1 /app --format dir': { says: /\d written/ },

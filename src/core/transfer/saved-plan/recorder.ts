@@ -7,6 +7,7 @@ import { escapeForDisplay } from '../../model/display-escape.ts';
 import { isUncomparedKind } from '../../model/job-warnings.ts';
 import { isMostOfTarget } from '../../model/mass-deletion.ts';
 import { formatHexId } from '../../model/zxid.ts';
+import { maskZnodeNames } from '../../values/readable-names.ts';
 import type { JobResult, SelectedTransferZnode } from '../api.ts';
 import type { HazardGate } from '../hazard-gate.ts';
 import type { ValueComparer } from '../values/ports.ts';
@@ -23,6 +24,7 @@ import {
   type PlanOptions,
   type SavedPlan,
 } from './plan.ts';
+import { refuseSecretPaths } from './secret-paths.ts';
 import { recordSides, type PlanSides } from './sides.ts';
 
 /** These are about the login that saves the plan, and not the one that applies it. */
@@ -108,11 +110,17 @@ export class PlanRecorder {
     });
   }
 
-  /** Call this after the dry run is done. */
+  /**
+   * Call this after the dry run is done.
+   *
+   * @throws UsageError BadPlan if a listed path has a secret.
+   */
   toPlan(options: PlanOptions, result: JobResult): SavedPlan {
     if (this.#sides === undefined) throw new InvariantError('the dry run of the plan has not run');
 
     const { source, target, fingerprints } = this.#sides;
+    refuseSecretPaths([source.path, target.path, ...this.#znodes.map(({ path }) => path)]);
+
     const hazards = this.#listHazards(result);
     const parents = result.createdParents?.map(escapeForDisplay);
     return {
@@ -138,6 +146,6 @@ export class PlanRecorder {
     // The details of a syntax error can quote a value.
     return [...byKind.values()]
       .filter(({ kind }) => isShown(kind))
-      .map((finding: HazardFinding) => describeHazard({ ...finding, details: [] }).text);
+      .map((finding: HazardFinding) => maskZnodeNames(describeHazard({ ...finding, details: [] }).text));
   }
 }

@@ -6,13 +6,21 @@ import { expect, test } from 'vitest';
 import { formatPlanFile, parsePlanFile } from '#app/jobs/service/plan-file.ts';
 import { MAX_PLAN_ZNODES } from '#core/transfer/saved-plan/plan.ts';
 
-const SAMPLE = readFileSync(join(import.meta.dirname, '../../../../vectors/stored/67dd30ed/release.plan'), 'utf8');
+const readSample = (commit: string): string =>
+  readFileSync(join(import.meta.dirname, '../../../../vectors/stored', commit, 'release.plan'), 'utf8');
+const SAMPLE = readSample('67dd30ed');
 const parse = (text: string) => parsePlanFile(text, 'release.plan');
 
 test('a stored plan of version 1 opens whole', () => {
   const plan = parse(SAMPLE);
   expect(plan.znodes.map(({ action }) => action)).toEqual(['update', 'update', 'create', 'delete']);
   expect(formatPlanFile(plan)).toBe(SAMPLE);
+});
+
+test('a stored plan with a zxid and line endings opens whole', () => {
+  const text = readSample('a4ab0b64');
+  expect(parse(text)).toMatchObject({ targetZxid: '0x17', znodes: { 2: { lineEndings: 'lf' } } });
+  expect(formatPlanFile(parse(text))).toBe(text);
 });
 
 test('a plan that is cut at any character is refused', () => {
