@@ -54,10 +54,9 @@ describeWithPrerequisites(['chromium'], 'saved plans', () => {
     await clickTreeRowMenuItem(page, '/shop', 'Import here…');
     await page.getByRole('dialog').getByLabel('File on this machine').fill(join(folder, 'config'));
     await page.getByRole('dialog').getByRole('button', { name: 'Preview' }).click();
-    for (const key of ['db.ttl', 'db.password']) {
-      await page.getByRole('option').filter({ hasText: key }).click();
-      await page.keyboard.press('Space');
-    }
+    // The placeholder would replace the password, so no setting of that znode is preselected.
+    await page.getByRole('option').filter({ hasText: 'db.pool' }).click();
+    await page.keyboard.press('Space');
     await page.locator('.apply:enabled').waitFor();
     const [download] = await Promise.all([page.waitForEvent('download'), choosePlanItem(page, 'Save plan…')]);
     await download.saveAs(join(folder, 'window.plan'));

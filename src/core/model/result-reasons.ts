@@ -86,5 +86,7 @@ export const summarizeReason = ({ reason, message }: ExplainedResult): string =>
 export function describeReason({ reason, message }: ExplainedResult): string {
   if (reason === null) return message ?? '';
   if (Object.hasOwn(ErrorCode, reason)) return message === null ? reason : `${reason}: ${message}`;
+  // Such a message says only how the znode differs.
+  if (reason === 'notInPlan' && message !== null) return `${ENGLISH_RESULT_REASONS.notInPlan}: ${message}`;
   return message ?? REASON_TEXTS[reason] ?? spellOut(reason);
 }

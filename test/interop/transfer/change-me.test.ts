@@ -55,7 +55,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'CHANGEME over a secret', () =>
 
   test('a reference and a new znode need no option', async () => {
     await create({ 'app.yml': yaml(1, 'real') });
-    const files = { 'app.yml': yaml(1, '${DB_PASSWORD}'), 'new.yml': yaml(1, 'CHANGEME') };
+    const files = { 'app.yml': yaml(1, `\${DB_PASSWORD}`), 'new.yml': yaml(1, 'CHANGEME') };
     await expectExit(0, [...importFiles(files), ...OVERWRITE]);
     expect(await readValues()).toEqual(files);
   });

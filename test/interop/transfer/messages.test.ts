@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { toDigestId } from '../../sim/review/model.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import {
   at,
@@ -16,7 +17,6 @@ import {
   useScriptServer,
   world,
 } from './script-support.ts';
-import { toDigestId } from '../../sim/review/model.ts';
 
 const PROVIDER = encodeURIComponent('dubbo://10.0.0.7:20880/shop.Cart?token=s3cr3t&version=1');
 const MASKED = PROVIDER.replace('s3cr3t', '••••••');
@@ -72,7 +72,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the messages of a job', () => 
   });
 
   test('a job that exits with 1 is not done, and its reasons are words', async () => {
-    await create({ hidden: '' }, `${toDigestId('deploy:hunter2')}:cdrw`);
+    await create({ hidden: '' }, `${toDigestId('deploy:hunter2')}:cdrw,${toDigestId('app:one')}:r`);
     const command = importFiles({ 'hidden/new': 'x', open: 'y' });
 
     const preview = await print([...command, '--dry-run']);
@@ -91,8 +91,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the messages of a job', () => 
   });
 
   test('a diff is done only if the sides are equal', async () => {
-    await create({ a: 'one', b: 'one', c: 'two' });
-    await create({ d: 'one' }, FOREIGN);
+    await create({ a: 'one', b: 'one', c: 'two', d: 'one' });
+    await create({ 'd/unreadable': '' }, FOREIGN);
     const compareWith = async (path: string) => {
       const { code, text } = await print(['diff', ...at('/a'), ...at(path)]);
       return [code, /^diff A .*: (.*)$/m.exec(text)?.[1]];

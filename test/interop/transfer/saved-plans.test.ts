@@ -203,7 +203,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'saved plans', () => {
     const before = await readValues();
 
     const { out, undo } = await expectExit(0, apply(...command));
-    expect(out).toMatch(/skipped .*flag {2}.*skipped .*later {2}.*2 not in the plan/s);
+    expect(out).toMatch(/skipped .*flag {2}not in the plan.*skipped .*later {2}not in the plan/s);
     const { 'shop/old': _deleted, ...kept } = before;
     expect(await readValues()).toEqual({ ...kept, 'shop/app.yml': yaml(20, 'b'), 'shop/new': 'one\ntwo\n' });
     await expectExit(0, apply(...command));

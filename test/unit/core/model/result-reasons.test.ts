@@ -8,6 +8,7 @@ import { SKIP_REASONS } from '#core/model/skip-reasons.ts';
 test.each([
   ['parentAclUnknown', 'the ACL is hidden', 'the ACL is hidden'],
   ['notInPlan', null, 'not in the plan'],
+  ['notInPlan', 'only the source has it', 'not in the plan: only the source has it'],
   ['HistoryDamaged', null, 'history damaged'],
   ['NoAuth', 'no WRITE permission', 'NoAuth: no WRITE permission'],
   ['NodeExists', null, 'NodeExists'],

@@ -36,10 +36,10 @@ test('the placeholder over a binary secret is found', () => {
 
 test.each([
   ['a new secret', '/a.yml', yaml('real'), yaml('other')],
-  ['a reference', '/a.yml', yaml('real'), yaml('${DB_PASSWORD}')],
-  ['a reference with a default', '/a.yml', yaml('real'), yaml('${DB_PASSWORD:changeme}')],
+  ['a reference', '/a.yml', yaml('real'), yaml(`\${DB_PASSWORD}`)],
+  ['a reference with a default', '/a.yml', yaml('real'), yaml(`\${DB_PASSWORD:changeme}`)],
   ['a password that contains the word', '/a.yml', yaml('real'), yaml('exchangeMe7')],
-  ['the placeholder over a reference', '/a.yml', yaml('${DB_PASSWORD}'), yaml('CHANGEME')],
+  ['the placeholder over a reference', '/a.yml', yaml(`\${DB_PASSWORD}`), yaml('CHANGEME')],
   ['the placeholder over an empty value', '/db/password', '', 'CHANGEME'],
   ['a default that the target has too', '/a.yml', yaml('changeme', 'real'), yaml('changeme', 'other')],
   ['a new setting beside a changed secret', '/a.yml', yaml('real'), yaml('other', 'CHANGEME')],
