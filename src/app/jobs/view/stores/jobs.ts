@@ -15,6 +15,7 @@ import type {
   TransferZnodeDetails,
   TransferJobSpec,
 } from '../../contract/jobs.ts';
+import type { ReviewSelection } from '../../contract/review.ts';
 import { downloadFile, uploadFile } from '#app/shared/view/api/host-files.ts';
 import { ApiError } from '#app/shared/view/api/api-client.ts';
 import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts';
