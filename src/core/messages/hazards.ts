@@ -189,7 +189,8 @@ export const hazardAdvice = defineMessages('hazardAdvice', {
     'Give the target its own value first, narrow --ignore-field to the znodes that it is meant for, or use --accept-ignored-fields.',
   backupGaps: 'Copy a subtree that the backup has completely, or use --keep-going to keep the znodes that it may lack.',
   incompleteBackup: 'To restore it anyway, use --accept-incomplete.',
-  sourceChanged: 'Copy it when it is quiet, import an export of it, or accept such a copy with --no-consistent.',
+  sourceChanged:
+    'Leave the busy branch out with --exclude, copy when the source is quiet, or accept such a copy with --no-consistent.',
   bypassesFormat: 'Exclude those znodes and write them with "set --format", or use --accept-plain-text.',
   formatsUnknown: 'Run "zooscope formats list" to see why.',
   emptyInput: 'Check the program that writes it, or use --accept-empty.',

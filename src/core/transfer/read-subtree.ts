@@ -89,6 +89,14 @@ export function openSubtreeForReading(
   return subtree.kind === 'live' ? openLive(run, subtree, options) : openFile(run, subtree, options);
 }
 
+/** A job that lets znodes inherit their ACLs must still know which ones are private (see `guardInheritedAcls`). */
+export function chooseAclMode(
+  run: TransferJobRun,
+  { acl, includesCreated }: Pick<SubtreeReadOptions, 'acl' | 'includesCreated'>,
+): LiveWalkOptions['acl'] {
+  return acl === false && includesCreated === true && run.options.openAcl !== true ? 'ifPermitted' : acl;
+}
+
 async function openLive(
   run: TransferJobRun,
   subtree: LiveSubtreeRef,
@@ -106,9 +114,7 @@ async function openLive(
   const { acl, data, largeValues, ephemerals, knownZnodes } = options;
   const kinds = subtree.kinds ?? null;
   const selected = options.mappings === undefined ? (options.within ?? null) : null;
-  // A job that lets znodes inherit their ACLs must still know which ones are private (see `guardInheritedAcls`).
-  const checksAcls = options.includesCreated === true && run.options.openAcl !== true;
-  const aclMode: LiveWalkOptions['acl'] = acl === false && checksAcls ? 'ifPermitted' : acl;
+  const aclMode = chooseAclMode(run, options);
   const walkOptions = { acl: aclMode, data, largeValues, ephemerals, isExcluded: run.exclusions.has, kinds, since };
   const { omittedChildren } = subtree.source;
   const read = createSubtreeReader(options, (relative, after, within) => {

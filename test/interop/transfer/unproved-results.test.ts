@@ -9,7 +9,18 @@ import { connect, CreateMode, Op } from '#hosts/library/client.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
 import { startFaultProxy } from '../../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
-import { at, create, FOREIGN, importFiles, numbered, run, set, useScriptServer, world } from './script-support.ts';
+import {
+  at,
+  create,
+  FOREIGN,
+  importFiles,
+  numbered,
+  PRIVATE,
+  run,
+  set,
+  useScriptServer,
+  world,
+} from './script-support.ts';
 
 const JOBS = 100;
 const absolute = (path: string): string => `${world.root}/${path}`;
@@ -159,32 +170,74 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
       for (const path of [target(), `${target()}/other`]) await world.superuser.create(path, null);
     }
 
-    test('with a plan writes nothing while transactions move jobs, unless that is accepted', async () => {
-      await fillTarget();
+    /** Each state of the source has every job exactly once. */
+    async function expectEveryJobOnce(): Promise<void> {
+      const lists = await Promise.all(
+        ['done', 'todo'].map((name) => world.superuser.getChildren(`${target()}/${name}`)),
+      );
+      expect(lists.flatMap(({ children }) => children).toSorted()).toEqual(Object.keys(numbered(JOBS, '')).toSorted());
+    }
+
+    /** Makes the source too large to be held from the start. */
+    async function enlargeSource(): Promise<void> {
+      const paths = ['quiet', ...Object.keys(numbered(5_000, '')).map((name) => `quiet/${name}`)];
+      await world.superuser.multi(paths.map((path) => Op.create(absolute(path), null)));
+    }
+
+    test.each([
+      ['with a plan', [fillTarget]],
+      ['into an empty target', []],
+      ['of a large source, with a plan,', [fillTarget, enlargeSource]],
+    ])('%s has every job once, although transactions move them', async (_, steps) => {
+      for (const prepare of steps) await prepare();
       const address = await openDistantLink();
-      await whileJobsMove(async () => {
-        expect(await copyFrom(address)).toMatchObject({ code: 2, err: expect.stringContaining('--no-consistent') });
-        expect(await listTarget()).toEqual(['other']);
-        expect((await copyFrom(address, '--no-consistent')).code).toBe(0);
-      });
+      const { code, err } = await whileJobsMove(() => copyFrom(address));
+
+      expect(code, err).toBe(0);
+      await expectEveryJobOnce();
     });
 
-    test('into an empty target finishes while transactions move jobs, and exits with 1', async () => {
+    test.each(['cp -r', 'mirror'])('by %s has every job once too', async (verb) => {
+      const sides = `zk://${await openDistantLink()}${world.root} ${target()}`;
+      const { code, err } = await whileJobsMove(() => runInConsole(`${verb} ${sides}`));
+
+      expect(code, err).toBe(0);
+      await expectEveryJobOnce();
+    });
+
+    test('of a large source into an empty target finishes while transactions move jobs, and exits with 1', async () => {
+      await enlargeSource();
       const address = await openDistantLink();
       const { code, out, err } = await whileJobsMove(() => copyFrom(address, '--json'));
 
       expect([code, err]).toEqual([1, expect.stringContaining('--no-consistent')]);
       expect(out).toContain('"mayMixStates":true');
-      expect((await listTarget()).toSorted()).toEqual(['done', 'todo']);
+      expect((await listTarget()).toSorted()).toEqual(['done', 'quiet', 'todo']);
     });
 
-    test.each(['cp -r', 'mirror'])('by %s writes nothing while jobs move, unless that is accepted', async (verb) => {
-      const sides = `zk://${await openDistantLink()}${world.root} ${target()}`;
-      await whileJobsMove(async () => {
-        expect((await runInConsole(`${verb} ${sides}`)).err).toContain('--no-consistent');
-        expect((await world.superuser.exists(target())).stat).toBeNull();
-        expect((await runInConsole(`${verb} --no-consistent ${sides}`)).code).toBe(0);
-      });
+    test('by a saved plan does not depend on the znodes that the plan does not list', async () => {
+      await create({ url: 'db-7' });
+      const [address, plan] = [await openDistantLink(), join(world.home, 'release.plan')];
+      expect((await copyFrom(address, '--save-plan', plan)).code).toBe(0);
+      const { code, err } = await whileJobsMove(() => copyFrom(address, '--plan', plan));
+
+      expect(code, err).toBe(0);
+      expect(await listTarget()).toEqual(['url']);
+    });
+
+    test('with --inherit-acl does not expose a private value that it has read again', async () => {
+      await create({ heartbeat: '', url: 'db-7' });
+      await create({ secret: '' }, PRIVATE);
+      await fillTarget();
+      const address = await openDistantLink();
+      const beat = async (): Promise<void> => {
+        await Promise.all(['heartbeat', 'secret'].map((name) => set(name, String(Date.now()))));
+        await new Promise((resolve) => setTimeout(resolve, 20));
+      };
+
+      const { code, err } = await whileRepeating(beat, () => copyFrom(address, '--inherit-acl'));
+      expect([code, err]).toEqual([2, expect.stringContaining('secret')]);
+      expect(await listTarget()).toEqual(['other']);
     });
 
     test('succeeds while ephemeral znodes come and go', async () => {

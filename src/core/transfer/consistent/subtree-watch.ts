@@ -24,7 +24,12 @@ import { isSystemPath } from '../path-guards.ts';
 import { toAbsolutePath, toRelativePath } from '../../model/relative-path.ts';
 import type { TransferJobRun } from '../run.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
-import { NodeReader, type NodeMetadataResult, type ZnodeDataReadResult } from '../walk/node-reader.ts';
+import {
+  NodeReader,
+  type AclReadMode,
+  type NodeMetadataResult,
+  type ZnodeDataReadResult,
+} from '../walk/node-reader.ts';
 import { resolveNodeKind } from '../walk/slot-record.ts';
 import { ChangeTracker, type ZnodePatch } from './change-tracker.ts';
 import { WalkChanges } from './walk-changes.ts';
@@ -50,6 +55,7 @@ export class SubtreeWatch {
   readonly #endpoint: TransferEnsembleConnection;
   readonly #client: ZooKeeper;
   readonly #reader: NodeReader;
+  readonly #readsAcls: boolean;
   readonly #tracker: ChangeTracker;
   readonly #startMs: number;
   #deadlineMs = 0;
@@ -63,12 +69,19 @@ export class SubtreeWatch {
   problem: InconsistencyReason | null = null;
   changes = new WalkChanges();
 
-  private constructor(run: TransferJobRun, from: LiveSubtreeRef, client: ZooKeeper, within: (path: string) => boolean) {
+  private constructor(
+    run: TransferJobRun,
+    from: LiveSubtreeRef,
+    client: ZooKeeper,
+    within: (path: string) => boolean,
+    acl: AclReadMode,
+  ) {
     this.#run = run;
     this.#from = from;
     this.#endpoint = run.endpoint(from);
     this.#client = client;
-    this.#reader = new NodeReader(this.#endpoint, run.options.acl);
+    this.#reader = new NodeReader(this.#endpoint, acl);
+    this.#readsAcls = acl !== false;
     this.#tracker = new ChangeTracker(
       (path) =>
         path === '' || (within(path) && !run.exclusions.has(path) && !isSystemPath(client, this.#toAbsolute(path))),
@@ -80,13 +93,16 @@ export class SubtreeWatch {
    * Starts watching. Call this before the walk, and then check `problem`.
    *
    * @param within Selects the exported znodes. Null selects all.
+   * @param acl How the walk reads ACLs.
    */
   static async start(
     run: TransferJobRun,
     from: LiveSubtreeRef,
     within: ((path: string) => boolean) | null,
+    acl: AclReadMode = run.options.acl,
   ): Promise<SubtreeWatch> {
-    const watch = new SubtreeWatch(run, from, await run.prepare(from, 'persistentWatches'), within ?? (() => true));
+    const client = await run.prepare(from, 'persistentWatches');
+    const watch = new SubtreeWatch(run, from, client, within ?? (() => true), acl);
     await watch
       .#register()
       .catch((error: unknown) => watch.#giveUpAfter(error, isRetryableError(error) ? 'disconnected' : 'unsupported'));
@@ -251,7 +267,7 @@ export class SubtreeWatch {
   #applyAtomicRead(path: string, result: MultiResult | undefined): boolean {
     if (result?.type !== GETDATA) return false;
     const known = this.#tracker.patches.get(path);
-    const needsAcl = this.#run.options.acl && !this.#isSkipped(result.stat);
+    const needsAcl = this.#readsAcls && !this.#isSkipped(result.stat);
     if (needsAcl && !(known?.stat && haveSameAcl(known.stat, result.stat))) return false;
     this.#setPatch(path, result, { acl: known?.acl ?? null, masked: known?.aclMasked ?? false });
     this.#tracker.markContended(path, result.stat.dataLength);

@@ -66,6 +66,7 @@ function canStream({ hazards }: TransferJobRun, { opened, savedPlan, keepIgnored
 
 async function makePlan(run: TransferJobRun, copy: PreparedCopy, readsEnsemble: boolean): Promise<CopyPlan> {
   const { to, watch } = copy;
+  await watch?.holdIfBusy();
   await watch?.restart();
   run.begin('checking', copy.opened.nodesTotal);
 

@@ -171,7 +171,7 @@ export const hazardNextStep: BackendTranslations<typeof hazardAdvice> = {
       '请先在目标中设置它自己的值，或将 --ignore-field 限定到相应的节点，也可使用 --accept-ignored-fields。',
     backupGaps: '请复制备份中完整的子树，或使用 --keep-going 保留它可能缺少的节点。',
     incompleteBackup: '如果仍要恢复，请使用 --accept-incomplete。',
-    sourceChanged: '请在来源空闲时复制，或导入它的导出文件，或使用 --no-consistent 接受这样的副本。',
+    sourceChanged: '请使用 --exclude 排除繁忙的分支，或在来源空闲时复制，或使用 --no-consistent 接受这样的副本。',
     writeFails: '请排除原因，或使用 --keep-going 写入其余节点。',
   },
 };
