@@ -30,7 +30,7 @@ export function listReviewWarnings(
   root: string,
   selectedRows: readonly TransferZnodeResult[],
 ): JobWarning[] {
-  return WRITE_WARNINGS.flatMap((kind) => {
+  const warnings = WRITE_WARNINGS.flatMap((kind): JobWarning | [] => {
     const isOfKind = (each: JobWarning): boolean => each.kind === kind;
     const hazard = job.hazards?.find(isOfKind);
     if (hazard !== undefined) return hazard;
@@ -43,4 +43,8 @@ export function listReviewWarnings(
     const paths = rows.slice(0, MAX_WARNING_PATHS).map(({ path }) => toAbsolutePath(root, path));
     return rows.length === 0 ? [] : { kind, count: rows.length, paths };
   });
+
+  // An overwritten table has both kinds, which tell the same.
+  const overwrittenTables = warnings.find(({ kind }) => kind === 'unequalTableVersions')?.count;
+  return warnings.filter(({ kind, count }) => kind !== 'tableVersionReset' || count !== overwrittenTables);
 }
