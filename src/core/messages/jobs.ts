@@ -21,6 +21,12 @@ export const jobMessages = defineMessages('job', {
     'the source {source} is inside the target {target}, where the job would delete znodes. Select another target',
   changedAfterPreview: '{path} changed after the preview. Review the differences again',
   multiRefused: 'the server did not apply the transaction: {cause}',
+  quotaExceeded: 'writing {path} would exceed a hard quota (QuotaExceeded)',
+  quotaUndone:
+    'writing {path} would exceed a hard quota (QuotaExceeded), so the job has undone its {n} {n|write|writes}',
+  quotaPartlyUndone:
+    'writing {path} would exceed a hard quota (QuotaExceeded), and the job could not undo {n} of its writes: {paths}. Another client has changed those znodes, or the server has refused. Check them',
+  unknownWrites: 'The server may have applied {n} more {n|write|writes}, but its reply was lost: {paths}',
   selectionLost: 'cannot run the job, because its selection of znodes is missing. Review the differences again',
   countersHidden:
     'cannot keep the sequence counters, because ClickHouse Keeper does not report them. To migrate from ZooKeeper, use clickhouse-keeper-converter',

@@ -128,6 +128,7 @@ type RequestCode =
   | 'Exists'
   | 'MoveIncomplete'
   | 'NothingWritten'
+  | 'PartlyUndone'
   | 'PlanMismatch'
   | 'CountersNotKept'
   | 'TooManyCounterSteps'

@@ -23,6 +23,7 @@ import type { AppendOnlyLog, ExportInput, ExportOutput, TransferPlatformUtils, V
 import type { NodeDifference, NodeKind } from './record.ts';
 import type { RedactionRules } from './redaction/rules.ts';
 import type { NodeKindResolver } from './source.ts';
+import type { UnknownWrites } from './unknown-writes.ts';
 import type { KeyedMessage } from '../base/keyed-message.ts';
 import type { ValueDetails } from '../model/value-details.ts';
 import type { IgnoredFieldsKeeper, SettingsCopier, ValueComparer } from './values/ports.ts';
@@ -389,6 +390,8 @@ export interface JobResult {
   readonly hazards?: readonly HazardFinding[];
   /** Whether an import or a copy with `plansFirst` was one transaction, or else why not. */
   readonly atomicity?: Atomicity;
+  /** The writes whose reply was lost, and which the job could not check before it ended. */
+  readonly unknownWrites?: UnknownWrites;
   /** The absolute paths of the target's ancestors that the job created. */
   readonly createdParents?: readonly string[] | undefined;
   /** The ancestors that a restore deleted, because the archived job had created them. */

@@ -17,6 +17,7 @@ import { compareInTraversalOrder } from '../model/relative-path.ts';
 import type { AppendOnlyLog } from './ports.ts';
 import { isSameNodeData, type NodeRecord } from './record.ts';
 import { MAX_ZNODE_RESULTS_IN_JOB_LOG, type SavedJobResultTotals } from './job-report.ts';
+import { WriteLedger, type LedgerEntry, type LedgerWrite, type WriteAction, type WriteCounts } from './write-ledger.ts';
 import { findTemporaryPerms, matchesWrittenAcl } from './write/acl-rules.ts';
 
 const LOG_VERSION = 1;
@@ -95,15 +96,23 @@ type LogLine =
   | { readonly job: number; readonly work: string; readonly startZxid?: string | null }
   | { readonly item: JobNodeResult }
   | { readonly touch: readonly JobWriteIntent[] }
+  | { readonly writes: LedgerEntry }
   | { readonly checkpoint: JobCheckpoint };
 
 const toArchiveLine = (archive: ArchiveProgress): string => JSON.stringify({ archive } satisfies LogLine);
+const toLedgerLine = (writes: LedgerEntry): string => JSON.stringify({ writes } satisfies LogLine);
 
 export class JobResumeLog {
   readonly #log: AppendOnlyLog | null;
   readonly #fingerprint: string;
   #items: JobNodeResult[] = [];
   #intents = new Map<string, JobWriteIntent>();
+  readonly #ledger = new WriteLedger();
+  /** The writes that earlier runs have planned after their last checkpoint, by path. */
+  #earlierWrites: ReadonlyMap<string, WriteAction> = new Map();
+  #hasPartialWrites = false;
+  /** The planned writes that wait for the log's queue. */
+  #unsavedWrites: LedgerWrite[] = [];
   #checkpoint: JobCheckpoint | null = null;
   #archive: ArchiveProgress = { bytes: 0, isComplete: false };
   #startZxid: bigint | null | undefined = null;
@@ -143,6 +152,16 @@ export class JobResumeLog {
     return this.#log !== null;
   }
 
+  /** Whether earlier runs may have left a part of the job's writes. One transaction leaves all of them or none. */
+  get hasPartialWrites(): boolean {
+    return this.#hasPartialWrites;
+  }
+
+  /** See `LedgerEntry.carried`. */
+  get carriedWrites(): WriteCounts {
+    return this.#ledger.carried;
+  }
+
   /**
    * Reads an existing log, or starts a new one. Release b38d5c57 can leave one that has only an archive line.
    *
@@ -159,11 +178,14 @@ export class JobResumeLog {
       else if (++lines === 1) this.#checkHeader(line);
       else if ('item' in line) itemsSinceCheckpoint.push(line.item);
       else if ('touch' in line) for (const intent of line.touch) this.#intents.set(intent.path, intent);
+      else if ('writes' in line) this.#ledger.add(line.writes);
       else if ('checkpoint' in line) {
         this.#applyCheckpoint(line.checkpoint, itemsSinceCheckpoint);
         itemsSinceCheckpoint = [];
       }
     }
+    this.#noteEarlierRuns();
+
     if (lines === 0 && this.#archive.bytes > 0) await log.replace([this.#headerLine, toArchiveLine(this.#archive)]);
     else if (lines === 0) await log.append([this.#headerLine]);
     return { begun: lines > 0, checkpoint: this.#checkpoint, items: this.#items };
@@ -210,6 +232,44 @@ export class JobResumeLog {
     if (this.#log === null || intents.length === 0) return;
     for (const intent of intents) this.#intents.set(intent.path, intent);
     await this.#append([JSON.stringify({ touch: intents } satisfies LogLine)]);
+  }
+
+  /**
+   * Records in the background the writes that the job is about to make. Only its counts depend on them, so a failure
+   * does not stop the job.
+   */
+  recordPlannedWrites(planned: readonly LedgerWrite[]): void {
+    if (this.#log === null || planned.length === 0) return;
+
+    const isQueued = this.#unsavedWrites.length > 0;
+    this.#unsavedWrites = this.#unsavedWrites.concat(planned);
+    if (isQueued) return;
+
+    void this.#enqueue(() => this.#writeEntry({ planned: this.#unsavedWrites.splice(0) }).catch(() => undefined));
+  }
+
+  /** @throws UsageError FileFailed if the log cannot be written. */
+  async recordTransaction(isTransaction: boolean): Promise<void> {
+    if (isTransaction !== this.#ledger.isTransaction) await this.#enqueue(() => this.#writeEntry({ isTransaction }));
+  }
+
+  /** Returns the write that an earlier run may have made to a znode, if no checkpoint has counted it. */
+  findEarlierWrite(path: string): WriteAction | undefined {
+    return this.#earlierWrites.get(path);
+  }
+
+  listEarlierDeletions(): string[] {
+    return [...this.#earlierWrites].filter(([, action]) => action === 'remove').map(([path]) => path);
+  }
+
+  /**
+   * Records how many of `listEarlierDeletions` were made.
+   *
+   * @throws UsageError FileFailed if the log cannot be written.
+   */
+  settleEarlierDeletions(made: number): Promise<void> {
+    this.#ledger.settleDeletions(made);
+    return this.#enqueue(() => this.#compact());
   }
 
   /** @throws UsageError FileFailed if the log cannot be written. */
@@ -263,12 +323,23 @@ export class JobResumeLog {
     this.#startZxid = line.startZxid === undefined ? undefined : parseCheckpointZxid(line.startZxid);
   }
 
+  #noteEarlierRuns(): void {
+    const ledger = this.#ledger;
+    const checkpoint = this.#checkpoint;
+    if (checkpoint !== null) ledger.applyCheckpoint(checkpoint);
+    this.#earlierWrites = new Map(ledger.planned.map(([action, path]) => [path, action]));
+
+    const hasRecords = checkpoint !== null || this.#archive.bytes + this.#intents.size + ledger.entries.length > 0;
+    this.#hasPartialWrites = hasRecords && !ledger.isTransaction;
+  }
+
   /**
    * Makes the given checkpoint the current one. The planned writes (intents) up to that checkpoint are discarded,
    * because a resumed job needs only the later ones.
    */
   #applyCheckpoint(checkpoint: JobCheckpoint, items: readonly JobNodeResult[]): void {
     this.#checkpoint = checkpoint;
+    this.#ledger.applyCheckpoint(checkpoint);
     for (const item of items) if (this.#items.length < MAX_ZNODE_RESULTS_IN_JOB_LOG) this.#items.push(item);
     for (const path of this.#intents.keys()) {
       if (checkpoint.at !== null && compareInTraversalOrder(path, checkpoint.at) <= 0) this.#intents.delete(path);
@@ -286,6 +357,11 @@ export class JobResumeLog {
     ];
     if (this.#bytesSinceCompaction > COMPACTION_THRESHOLD_BYTES) await this.#compact();
     else await this.#write(lines);
+  }
+
+  #writeEntry(entry: LedgerEntry): Promise<void> {
+    this.#ledger.add(entry);
+    return this.#write([toLedgerLine(entry)]);
   }
 
   #append(lines: readonly string[]): Promise<void> {
@@ -311,6 +387,7 @@ export class JobResumeLog {
     const lines = [this.#headerLine, ...this.#items.map((item) => JSON.stringify({ item } satisfies LogLine))];
     if (this.#archive.bytes > 0) lines.push(toArchiveLine(this.#archive));
     if (intents.length > 0) lines.push(JSON.stringify({ touch: intents } satisfies LogLine));
+    lines.push(...this.#ledger.entries.map(toLedgerLine));
     if (this.#checkpoint !== null) lines.push(JSON.stringify({ checkpoint: this.#checkpoint } satisfies LogLine));
     this.#bytesSinceCompaction = 0;
     await this.#log?.replace(lines);
@@ -318,7 +395,7 @@ export class JobResumeLog {
 }
 
 export interface RestartedLog {
-  /** The log with which the job starts from the beginning, but appends to its archive. */
+  /** The log with which the job starts from the beginning, but appends to its archive and counts its earlier writes. */
   readonly lines: readonly string[];
   readonly archiveBytes: number;
   /** Whether the log has recorded any other progress. */
@@ -329,15 +406,36 @@ export interface RestartedLog {
 export async function planLogRestart(log: AppendOnlyLog): Promise<RestartedLog | null> {
   let header: string[] = [];
   let archive: ArchiveProgress | null = null;
+  let checkpoint: JobCheckpoint | null = null;
   let dropsProgress = false;
+  const ledger = new WriteLedger();
   for await (const text of log.read()) {
     const line = parseLine(text);
     if ('job' in line) header = [text];
     else if ('archive' in line) archive = line.archive;
+    else if ('writes' in line) ledger.add(line.writes);
     else dropsProgress = true;
+
+    if ('checkpoint' in line) {
+      checkpoint = line.checkpoint;
+      ledger.applyCheckpoint(checkpoint);
+    }
   }
   if (archive === null || archive.isComplete) return null;
-  return { lines: [...header, toArchiveLine(archive)], archiveBytes: archive.bytes, dropsProgress };
+
+  if (checkpoint !== null) {
+    ledger.applyCheckpoint(checkpoint);
+    ledger.add({ carried: checkpoint.counts });
+  }
+  const lines = [...header, toArchiveLine(archive), ...ledger.entries.map(toLedgerLine)];
+  return { lines, archiveBytes: archive.bytes, dropsProgress };
+}
+
+/** Whether a log has anything to resume from. Its first line only describes the job, and its ledger only counts. */
+export async function hasLoggedProgress(log: AppendOnlyLog): Promise<boolean> {
+  let lines = 0;
+  for await (const text of log.read()) if (!text.startsWith('{"writes":') && ++lines > 1) return true;
+  return false;
 }
 
 /** Makes the next run of a job append to its archive after this many bytes. With 0, it starts a new archive. */

@@ -6,6 +6,7 @@
 import { HAZARD_KINDS, type HazardKind } from '../model/hazards.ts';
 import type { JobWarning } from '../model/job-warnings.ts';
 import { JOB_NODE_ACTIONS, type TransferZnodeAction, type JobCounts, type JobNodeResult } from './api.ts';
+import type { WriteCounts } from './write-ledger.ts';
 import { WriteHeapEstimate } from '../model/write-heap.ts';
 
 const BATCH_SIZE = 200;
@@ -109,6 +110,15 @@ export class JobResultCollector {
     this.#counts.same += nodes;
     for (const warning of warnings)
       this.#warnings.set(warning.kind, addWarning(this.#warnings.get(warning.kind), warning));
+  }
+
+  /** Counts the writes of earlier runs. This run has counted the znodes that they created or updated as identical. */
+  addEarlierWrites({ create, change, remove }: WriteCounts): void {
+    const counts = this.#counts;
+    counts.create += create;
+    counts.change += change;
+    counts.remove += remove;
+    counts.same = Math.max(0, counts.same - create - change);
   }
 
   /** Warns about a whole subtree, which a job may read repeatedly or resume. */

@@ -11,6 +11,7 @@ import { ControllableJob, TransferJobRun } from './run.ts';
 import { runCompareJob } from './jobs/compare.ts';
 import { runDeleteJob, runSetAclJob } from './jobs/delete.ts';
 import { runDeleteMatchesJob } from './jobs/delete-matches.ts';
+import { countEarlierDeletions } from './jobs/earlier-deletions.ts';
 import { runExportJob } from './jobs/export.ts';
 import { runTextExportJob } from './jobs/export-text.ts';
 import { runMoveJob } from './jobs/move.ts';
@@ -57,9 +58,11 @@ class EngineJob extends ControllableJob {
       const { begun, checkpoint, items } = await run.log.open();
       run.resumed = begun;
       if (checkpoint !== null) run.restore(checkpoint, items);
+      await countEarlierDeletions(run, this.#spec);
       const runJob = (): Promise<void> => runJobSpec(run, this.#spec, checkpoint);
       await (run.deps.before instanceof ChangeArchive ? run.deps.before.record(run, runJob) : runJob());
       await run.log.flush();
+      run.report.addEarlierWrites(run.log.carriedWrites);
       return await this.#end('done', null);
     } catch (error) {
       await run.log.flush().catch(() => undefined);
@@ -100,6 +103,7 @@ class EngineJob extends ControllableJob {
       ...(run.targetNodes !== undefined && { targetNodes: run.targetNodes }),
       ...(hazards.length > 0 && { hazards }),
       ...(run.atomicity !== undefined && { atomicity: run.atomicity }),
+      ...(run.unknownWrites !== undefined && { unknownWrites: run.unknownWrites }),
       ...(run.createdParents.length > 0 && { createdParents: run.createdParents }),
       ...(run.deletedParents.length > 0 && { deletedParents: run.deletedParents }),
       counters: run.counters.summary,
@@ -122,6 +126,7 @@ const NON_RESUMABLE_CODES = new Set([
   'InvalidParams',
   'NoNode',
   'NothingWritten',
+  'PartlyUndone',
   'PlanMismatch',
   'BadPlan',
   'NotConsistent',

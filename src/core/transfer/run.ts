@@ -32,6 +32,7 @@ import { JobResumeLog, parseCheckpointZxid, type JobCheckpoint, type DeferredNod
 import { JobProgressMeter } from './meter.ts';
 import { JobResultCollector } from './job-report.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from './source.ts';
+import { addUnknownWrite, type UnknownWrite, type UnknownWrites } from './unknown-writes.ts';
 import { DeniedWrites, explainDenials, type DeniedWrite } from '../client/explain-denial.ts';
 import type { KeyedMessage } from '../base/keyed-message.ts';
 
@@ -70,6 +71,7 @@ export class TransferJobRun {
   lacksTransactions = false;
   targetNodes: number | undefined;
   atomicity: Atomicity | undefined;
+  unknownWrites: UnknownWrites | undefined;
   /** See `JobResult.largeValueBytes`. */
   largeValueBytes = 0;
   readonly createdParents: string[] = [];
@@ -195,6 +197,10 @@ export class TransferJobRun {
   noteDenial(endpoint: TransferEnsembleConnection, write: DeniedWrite): void {
     if (!this.#denied.has(endpoint)) this.#denied.set(endpoint, new DeniedWrites());
     this.#denied.get(endpoint)?.add(write);
+  }
+
+  noteUnknownWrite(write: UnknownWrite): void {
+    this.unknownWrites = addUnknownWrite(this.unknownWrites, write);
   }
 
   /** Lets a job that its plan has ended explain the writes that the plan found forbidden. */

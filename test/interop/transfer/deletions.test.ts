@@ -47,7 +47,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
     const command = ['import', createFolder('wrong'), fixture.hosts, '/wrong', ...MIRROR, '--yes'];
     expect(await runCliAndKillAfterZnodeCount(3, fixture.options, ...command, '--rate', '3')).toBe(true);
     const { out } = await run(...command, '--resume');
-    expect(out).toMatch(/ {2}deleted:\n(?: {4}\/wrong\/n\d+\n)+ {2}to undo this/);
+    expect(out).toMatch(/1 updated, 30 deleted.* {2}deleted:\n(?: {4}\/wrong\/n\d+\n)+.* {2}to undo this/s);
     expect(await list('/wrong')).toEqual(['config']);
     expect(readdirSync(join(fixture.options.home, 'trash'))).toHaveLength(1);
     await runShell(/^ +zooscope undo .*/m.exec(out)?.[0] ?? 'false');

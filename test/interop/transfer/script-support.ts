@@ -48,13 +48,14 @@ function createHome(directory: string): string {
   return home;
 }
 
-export function useScriptServer(): void {
+/** @param config Further settings for zoo.cfg. */
+export function useScriptServer(config: Values = {}): () => ServerGroupHandle {
   let server: ServerGroupHandle;
   let directory: string;
   let roots = 0;
   beforeAll(async () => {
     directory = createTemporaryDirectory('scripts');
-    server = await startStandaloneForTransferTests();
+    server = await startStandaloneForTransferTests(config);
     world.address = server.connectString;
     world.superuser = await connect(world.address);
     await world.superuser.addAuth('digest', Buffer.from('super:secret'));
@@ -69,6 +70,7 @@ export function useScriptServer(): void {
     await server?.stopAll();
     removeTemporaryDirectory(directory);
   });
+  return () => server;
 }
 
 export const at = (path = ''): string[] => [world.address, world.root + path];

@@ -42,8 +42,8 @@ export const NO_FSYNC_CONFIG = { forceSync: 'no' };
 
 export const startEnsembleForTransferTests = (servers = 3): Promise<ServerGroupHandle> =>
   startApacheEnsemble({ servers, jvm: getTransferTestJvmOptions(), config: NO_FSYNC_CONFIG });
-export const startStandaloneForTransferTests = (): Promise<ServerGroupHandle> =>
-  startApacheStandalone({ jvm: getTransferTestJvmOptions(), config: NO_FSYNC_CONFIG });
+export const startStandaloneForTransferTests = (config: Record<string, string> = {}): Promise<ServerGroupHandle> =>
+  startApacheStandalone({ jvm: getTransferTestJvmOptions(), config: { ...NO_FSYNC_CONFIG, ...config } });
 
 /** The exit status and output of a finished process. */
 export interface CliExitResult {

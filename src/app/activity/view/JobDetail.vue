@@ -77,6 +77,8 @@ const undoable = computed(() => entry.value && findOperationToUndo(entry.value))
 const running = computed(() => isJobActive(job));
 /** The operation that this undo has only partly reverted. */
 const unfinished = computed(() => entry.value && findRestToUndo(entry.value, list.entries));
+/** A resumed job checks its unknown writes again. */
+const notes = computed(() => (job.denials ?? []).concat(job.endedAtMs === null ? [] : (job.unknownWrites ?? [])));
 const hasReport = computed(() => job.counts.leave + job.counts.fail > 0);
 /**
  * Selects the labels for the result counts. An export needs different labels from other jobs, because it writes znodes
@@ -114,7 +116,7 @@ function open(item: TransferZnodeResult): void {
 
 /** Builds a text report with one line for each skipped or failed znode. */
 async function buildReport(): Promise<string> {
-  const lines = [job.failure?.denial?.text ?? [], job.denials ?? []].flat().map((each) => translateBackend(each));
+  const lines = [job.failure?.denial?.text ?? [], notes.value].flat().map((each) => translateBackend(each));
   for (let from = 0; from < MAX_REPORT_ITEMS; from += PAGE_SIZE) {
     const { items, total } = await jobs.items(job.jobId, ['leave', 'fail'], from, PAGE_SIZE);
     for (const item of items)
@@ -204,7 +206,7 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
         /></template>
       </ErrorNote>
       <JobLocalFiles v-if="job.localFiles" :changes="job.localFiles" />
-      <JobWarnings :warnings="job.warnings" :denials="job.denials" />
+      <JobWarnings :warnings="job.warnings" :denials="notes" />
       <JobCounterNotes :job="job" />
       <JobConsistencyNotes :job="job" />
       <JobCounts v-if="job.localFiles?.isApplied !== false" v-model:filter="filter" :job="job" :words="labelSet" />

@@ -50,7 +50,7 @@ export type MoveRoute = v.InferOutput<typeof MoveRoute>;
 
 /** How the job of an operation has ended. */
 export const OperationOutcome = v.object({
-  /** Absent if the second side of an undo has failed without a write. */
+  /** Absent if they are unknown, or if the second side of an undo has failed without a write. */
   counts: v.optional(TransferCountsSchema),
   isIncomplete: v.boolean(),
   /** Set for the job of a command. */

@@ -322,6 +322,8 @@ export const TransferJob = v.object({
   hazards: v.optional(v.array(TransferWarningSchema)),
   /** Why the first writes that failed with NoAuth were denied. */
   denials: v.optional(v.array(KeyedMessageSchema)),
+  /** Names the writes whose reply was lost, and which the last run could not check. */
+  unknownWrites: v.optional(KeyedMessageSchema),
   /** The estimated size of the job's record in the undo history. Only a dry run has it. */
   undoBytes: v.optional(CountSchema),
   /** The size of the large values that a deletion reads only for its undo. Only a dry run has it. */

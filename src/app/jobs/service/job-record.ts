@@ -10,6 +10,7 @@ import { ListDeclinedError } from '#core/client/read-policy.ts';
 import type { HazardFinding } from '#core/model/hazards.ts';
 import { limitFileLists } from '#core/model/local-file-changes.ts';
 import type { JobResult, JobProgress } from '#core/transfer/api.ts';
+import { describeUnknownWrites } from '#core/transfer/unknown-writes.ts';
 import { toFailure } from '../../shared/service/failure.ts';
 import { addAcceptedHazards, upgradeJobRecord } from './upgrade-job-record.ts';
 
@@ -111,6 +112,7 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
     ...(end.largeValueBytes !== undefined && { largeValueBytes: end.largeValueBytes }),
     ...(end.serverHeapBytes !== undefined && { serverHeapBytes: end.serverHeapBytes }),
     ...(end.localFiles !== undefined && { localFiles: limitFileLists(end.localFiles, MAX_LISTED_FILES) }),
+    unknownWrites: end.unknownWrites && describeUnknownWrites(end.unknownWrites),
     counters: end.counters,
     filterPreview: end.filterPreview,
   };

@@ -186,6 +186,7 @@ const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, BuiltInAdvice>> = {
   TooManyCounterSteps: advice('node', null),
   MoveIncomplete: advice('node', 'hint.otherPolicy'),
   NothingWritten: advice('node', null),
+  PartlyUndone: advice('node', null),
   PlanMismatch: advice('node', null),
   BadPlan: advice('request', null),
   SystemPath: advice('request', 'hint.checkPath'),

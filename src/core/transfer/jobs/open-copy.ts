@@ -74,7 +74,7 @@ function trimsLists(spec: CopySpec, { keys }: OpenedSubtree, checkpoint: JobChec
 }
 
 /**
- * Returns the hazards that need no option. A restore and a resumed job do what they can. A job that reverts earlier
+ * Returns the hazards that need no option. A restore and a half-written job do what they can. A job that reverts earlier
  * writes deletes only what those created, and restores the values that the target had, and its ACLs unless it ignores
  * them.
  */
@@ -86,7 +86,7 @@ export function listExemptHazards(run: TransferJobRun, { from, undoesSession, op
   }
 
   const isPastState = from.kind === 'live' && from.source.asOfMs !== undefined;
-  return isPastState || metadata?.deletion !== undefined || run.resumed ? ['writeFails'] : [];
+  return isPastState || metadata?.deletion !== undefined || run.log.hasPartialWrites ? ['writeFails'] : [];
 }
 
 async function prepareGuards(run: TransferJobRun, copy: OpenedCopy): Promise<PreparedCopy> {

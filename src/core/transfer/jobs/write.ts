@@ -106,6 +106,7 @@ async function applyCopy(run: TransferJobRun, copy: PreparedCopy, plan: CopyPlan
   await keepCreatedCounters(copy);
   if (advancesCounters) await counters.recordStart();
 
+  await run.log.recordTransaction(plan.atomicity === 'atomic');
   await beginCopy(run, copy);
   run.atomicity = plan.atomicity;
 
@@ -116,7 +117,8 @@ async function applyCopy(run: TransferJobRun, copy: PreparedCopy, plan: CopyPlan
     await copy.beforeWrites?.();
 
     const selection = typeof review === 'object' ? review : consent.selection;
-    const isTransaction = plan.atomicity === 'atomic';
+    const revertsAtQuota = plan.atomicity === 'quota' && !run.hazards.accepts('writeFails');
+    const isTransaction = plan.atomicity === 'atomic' || revertsAtQuota;
     await writeSubtree(run, { ...copy, selection, isTransaction, differences: reused?.differences });
     await watch?.finish(run);
   }

@@ -1,13 +1,15 @@
 /**
  * Executes the writes of a planned import or copy as one multi. Unlike a review, such a job has a policy, so it reads its
- * znodes again after a conflict. It falls back to single writes if the multi keeps failing.
+ * znodes again after a conflict. It falls back to single writes if the multi keeps failing, or would bypass a hard quota.
  */
 
 import { getMaxMultiBytes, type Atomicity } from '../../model/atomicity.ts';
 import { HazardRefusal } from '../../model/hazard-refusal.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import { isUnwritable } from '../../model/skip-reasons.ts';
+import { writeWithinQuota } from './atomic-quota.ts';
 import {
+  abandonWrites,
   explainRejection,
   NOT_WRITTEN,
   sendMulti,
@@ -32,7 +34,8 @@ type WriteInStepsFn = (steps: readonly WriteStep[]) => Promise<void>;
 /**
  * Sets `run.atomicity` if the writes are made in steps after all.
  *
- * @throws UsageError NothingWritten if the server rejects the multi, or Exists for the policy `stop`.
+ * @throws UsageError NothingWritten if the server rejects the multi, Exists for the policy `stop`, or an error of
+ *   `writeWithinQuota`.
  * @throws HazardRefusal if a write has become impossible since the plan.
  */
 export async function writePlanAtomically(
@@ -70,6 +73,7 @@ class PlannedTransaction {
       if (this.#isIncomplete) return 'incomplete';
       if (this.#writes.some((step) => toMultiOp(step) === null)) return 'acl';
       if (await this.#isTooLarge()) return 'size';
+      if (deps.run.atomicity === 'quota') return 'quota';
 
       const result = await sendMulti(deps, this.#writes, this.#state);
       if (result.kind === 'applied') {
@@ -84,10 +88,8 @@ class PlannedTransaction {
     }
   }
 
-  /** Tells the undo history that the writes were not made, unless a lost reply leaves that open. */
   abandon(): void {
-    for (const step of this.#writes.splice(0))
-      this.#deps.hooks.onFinalOutcome(step, NOT_WRITTEN, this.#state.mayBeApplied);
+    abandonWrites(this.#deps, this.#writes.splice(0), this.#state);
   }
 
   /** Deletes the extra znodes last, and only if all other writes have succeeded. */
@@ -95,10 +97,13 @@ class PlannedTransaction {
     const { run, hooks } = this.#deps;
     const others = this.#writes.filter(({ act }) => act.kind !== 'remove');
     this.#writes = this.#writes.filter(({ act }) => act.kind === 'remove');
-    await write(others).catch((error: unknown) => {
+    try {
+      await run.log.recordTransaction(false);
+      await (run.atomicity === 'quota' ? writeWithinQuota(this.#deps, others) : write(others));
+    } catch (error) {
       this.abandon();
       throw error;
-    });
+    }
 
     if (!this.#isIncomplete && run.report.counts.fail === 0) return write(this.#writes);
     for (const step of this.#writes) {

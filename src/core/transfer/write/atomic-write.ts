@@ -104,10 +104,18 @@ export async function writeAtomically(
     if (result.kind !== 'applied') throw explainRejection(deps, writes, result.error);
     outcomes = result.outcomes;
   } catch (error) {
-    for (const step of writes) hooks.onFinalOutcome(step, NOT_WRITTEN, state.mayBeApplied);
+    abandonWrites(deps, writes, state);
     throw error;
   }
   settleApplied(deps, writes, outcomes);
+}
+
+/** Tells the undo history that the writes were not made. If a lost reply leaves that open, the report names them. */
+export function abandonWrites({ hooks }: AtomicWriteDeps, writes: readonly WriteStep[], state: MultiState): void {
+  for (const step of writes) {
+    hooks.onFinalOutcome(step, NOT_WRITTEN, state.mayBeApplied);
+    if (state.mayBeApplied) hooks.onUnknownOutcome(step);
+  }
 }
 
 export function settleApplied(
@@ -140,6 +148,9 @@ export async function sendMulti(
   state: MultiState,
 ): Promise<MultiResult> {
   if (writes.length === 0) return { kind: 'applied', outcomes: [] };
+
+  // After a kill, the next run must know which writes to count.
+  await run.log.flush();
 
   const ops = writes.flatMap((step) => toMultiOp(step) ?? []);
   for (let attempt = 1; ; attempt++) {

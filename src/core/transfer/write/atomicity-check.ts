@@ -9,11 +9,14 @@ import { joinPath, listPathsFromRoot } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { TransferJobRun } from '../run.ts';
+import { asNodeRecord } from '../source.ts';
 import { estimateMultiBytes } from './review.ts';
 import type { StepReader } from './show-steps.ts';
 import { isWrite } from './step.ts';
 
 const HARD_LIMITS = ['countHardLimit', 'byteHardLimit'];
+/** A job keeps the values that it replaces in memory, so that it can restore them at a hard quota. */
+const MAX_REPLACED_BYTES = 64 * 1024 * 1024;
 /** Quotas are stored by their paths on the server, and also bind a session with a chroot. */
 const ON_SERVER = { ignoresChroot: true } as const;
 
@@ -25,6 +28,7 @@ export class AtomicityCheck {
   /** The planned writes, until it is certain that they do not fit. */
   readonly #writes: (MeasuredWrite & { readonly path: string })[] = [];
   #room: number;
+  #replacedBytes = 0;
   /** It is read during the plan, so that it costs no round trip. */
   readonly #hasQuotas: Promise<boolean>;
 
@@ -46,12 +50,13 @@ export class AtomicityCheck {
     const multiBytes = estimateMultiBytes(this.#serverRoot, step);
     this.#writes.push({ path, action, kind: want?.kind ?? 'persistent', review: { multiBytes } });
     this.#room -= multiBytes ?? Infinity;
+    if (action === 'change') this.#replacedBytes += asNodeRecord(step.target)?.stat?.dataLength ?? 0;
   };
 
   /** @param hasUnwritable Whether the plan has a write that the job will not make. */
   async finish(hasUnwritable: boolean): Promise<Atomicity> {
     const run = this.#run;
-    if (run.resumed) return 'resumed';
+    if (run.log.hasPartialWrites) return 'resumed';
     if (hasUnwritable) return 'incomplete';
 
     const endpoint = run.endpoint(this.#to);
@@ -69,7 +74,8 @@ export class AtomicityCheck {
 
     const grown = this.#writes.filter(({ action }) => action !== 'remove');
     const paths = new Set(grown.flatMap(({ path }) => listPathsFromRoot(toAbsolutePath(this.#serverRoot, path))));
-    return (await hasHardQuota(endpoint, paths, '/').catch(assumeHardQuota)) ? 'quota' : 'atomic';
+    if (!(await hasHardQuota(endpoint, paths, '/').catch(assumeHardQuota))) return 'atomic';
+    return this.#replacedBytes > MAX_REPLACED_BYTES ? 'size' : 'quota';
   }
 }
 

@@ -28,6 +28,7 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
     onSettled(step, report) {
       differences?.reportBefore(run, step.relative);
       if (step.kind === 'write' && step.second) return reportFinalAcl(run, step, report);
+      if (report.action === 'same' && countEarlierWrite(run, step.relative, report)) return;
 
       const isLeftBehind = deps.isMoveSource === true && report.action === 'fail';
       reporter.report(step, isLeftBehind ? { ...report, message: describeKeptSource(root, step) } : report);
@@ -40,6 +41,7 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
       if (step.act.kind === 'create' && outcome.kind === 'done' && outcome.created !== undefined)
         deps.counters?.copies?.add(step.path, step.act.want, outcome.created);
     },
+    onUnknownOutcome: ({ act, path }) => run.noteUnknownWrite({ action: act.kind, path }),
     onSuppressed(step) {
       if (step.second) return;
       if (step.act.kind === 'create') deps.counters?.markSkipped(step.path);
@@ -52,6 +54,16 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
     },
     onBeforeRetry: (rechecks) => planner.saveRetryImages(rechecks),
   };
+}
+
+/** A znode that an earlier run was about to write, and that is identical now, counts as written by this job. */
+function countEarlierWrite(run: TransferJobRun, relative: string, { dataLength }: NodeWriteReport): boolean {
+  const action = run.log.findEarlierWrite(relative);
+  if (action !== 'create' && action !== 'change') return false;
+
+  run.report.count(action);
+  run.count(relative, dataLength);
+  return true;
 }
 
 /** A move's report lists the paths of the target. */

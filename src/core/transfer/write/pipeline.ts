@@ -43,6 +43,8 @@ export interface WritePipelineHooks {
    * @param maybeApplied Whether all or part of the write may have been applied, even if it was refused.
    */
   onFinalOutcome(step: WriteStep, outcome: JobWriteOutcome, maybeApplied: boolean): void;
+  /** Called after `onFinalOutcome` if the job ends without knowing whether the write was applied. */
+  onUnknownOutcome(step: WriteStep): void;
   /** Called for a znode that was not written because an ancestor failed. */
   onSuppressed(step: WriteStep): void;
   /** Called when all steps before a checkpoint step are complete. */
@@ -154,7 +156,11 @@ export class WritePipeline {
   abandon(): void {
     for (const pending of this.#pending.splice(this.#first)) {
       const { step, outcome } = pending;
-      if (step.kind === 'write' && outcome !== null) this.#hooks.onFinalOutcome(step, outcome, mayBeApplied(pending));
+      if (step.kind !== 'write' || outcome === null) continue;
+
+      this.#hooks.onFinalOutcome(step, outcome, mayBeApplied(pending));
+      if (outcome.kind === 'done') this.#reportDone(step, outcome);
+      else if (mayBeApplied(pending)) this.#hooks.onUnknownOutcome(step);
     }
   }
 
@@ -277,11 +283,8 @@ export class WritePipeline {
   #settleWrite(step: WriteStep, outcome: Extract<JobWriteOutcome, { kind: 'done' | 'refused' }>): void {
     const { note } = step;
     if (step.leads) this.#resolveFollowUp(step, outcome.kind === 'done');
-    if (outcome.kind === 'done') {
-      const reason = outcome.reason ?? note.reason;
-      this.#hooks.onSettled(step, { ...note, reason, message: outcome.message ?? note.message });
-      return;
-    }
+    if (outcome.kind === 'done') return this.#reportDone(step, outcome);
+
     // If the parent is missing, the siblings would fail too. Skip the parent's subtree to report the error only once.
     if (outcome.blocks)
       this.#blockedPath =
@@ -289,6 +292,11 @@ export class WritePipeline {
           ? (getRelativeParent(step.relative) ?? '')
           : step.relative;
     this.#hooks.onSettled(step, { ...note, action: outcome.action, reason: outcome.reason, message: outcome.message });
+  }
+
+  #reportDone(step: WriteStep, { reason, message }: Extract<JobWriteOutcome, { kind: 'done' }>): void {
+    const { note } = step;
+    this.#hooks.onSettled(step, { ...note, reason: reason ?? note.reason, message: message ?? note.message });
   }
 
   /**

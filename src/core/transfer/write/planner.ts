@@ -10,6 +10,7 @@ import type { ZnodeBeforeImage } from '../api.ts';
 import { createWriteIntent, type JobCheckpoint, type JobWriteIntent } from '../job-log.ts';
 import type { NodeRecord } from '../record.ts';
 import { isSkippedEntry } from '../source.ts';
+import type { LedgerWrite } from '../write-ledger.ts';
 import { findCounterBlockedByAcl, findDefaultCounterBlockedByAcl, hasTemporaryAcl } from './acl-rules.ts';
 import {
   createBeforeImages,
@@ -57,6 +58,9 @@ interface Batch {
   readonly touches: JobWriteIntent[];
 }
 
+const listCountedWrites = (steps: readonly WritePlanStep[]): LedgerWrite[] =>
+  steps.flatMap((step) => (step.kind === 'write' && !step.second ? [[step.act.kind, step.relative] as const] : []));
+
 export class TransferWritePlanner {
   readonly #options: WritePlannerOptions;
   readonly #stack: DeferredStack<DeferredWrite>;
@@ -79,6 +83,7 @@ export class TransferWritePlanner {
       if (conflict !== null) this.#finishTemporaryAcls(out);
       else if (isLast) for (const waiting of this.#stack.takeAll()) this.#finish(out, waiting);
 
+      this.#options.log.recordPlannedWrites(listCountedWrites(out.steps));
       await this.#save(out.images, out.touches);
       yield out.steps;
     }

@@ -131,6 +131,12 @@ export async function addFailureHints(
     const message = `${result.failure.message} (--no-keep-counters). For a znode that exists already, use --keep-counters`;
     return { ...result, failure: new UsageError(result.failure.code, message) };
   }
+  if (result.failure?.code === 'NothingWritten' && result.atomicity === 'quota') {
+    // A restored value has a new version, which a saved plan does not accept.
+    const advice = 'plan' in task ? 'and save a new plan' : 'or use --keep-going to write the other znodes';
+    const message = `${result.failure.message}. Raise the quota, ${advice}`;
+    return { ...result, failure: new UsageError(result.failure.code, message) };
+  }
   if (result.failure?.code === 'NothingWritten') {
     const advice = 'plan' in task ? '' : '. Use --keep-going to write the other znodes';
     const message = `${result.failure.message}. Nothing was written${advice}`;

@@ -9,7 +9,7 @@ import { readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { JOB_LOG_FILE } from '#app/history/node/archive-records.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
-import { describeNewerJobLog } from '#core/transfer/job-log.ts';
+import { describeNewerJobLog, hasLoggedProgress } from '#core/transfer/job-log.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
@@ -32,7 +32,7 @@ export interface TransferJobFolder {
   readonly interrupted: boolean;
   /** Whether an older release left the folder, which may therefore belong to another route. */
   readonly isRouteUnknown: boolean;
-  /** Returns whether the job has recorded any progress. The first line of the log only describes the job. */
+  /** Returns whether the job has recorded any progress. */
   hasProgress(): Promise<boolean>;
   /**
    * Releases the folder's lock.
@@ -141,7 +141,7 @@ async function toJobFolder(
     log,
     isRouteUnknown,
     interrupted: (await log.size()) > 0,
-    hasProgress: () => hasLines(log, 2),
+    hasProgress: () => hasLoggedProgress(log),
     async release(keep) {
       await log.close();
       // Delete the folder while holding the lock. After the release, it may belong to the next run of the command.
@@ -182,12 +182,6 @@ const hasLog = (folder: string): Promise<boolean> =>
 async function describeNewerLog(folder: string): Promise<KeyedMessage | null> {
   const file = join(folder, JOB_LOG_FILE);
   return describeNewerJobLog(file, await readFile(file, 'utf8').catch(() => ''));
-}
-
-async function hasLines(log: AppendOnlyLog, minLines: number): Promise<boolean> {
-  let lines = 0;
-  for await (const _line of log.read()) if (++lines === minLines) return true;
-  return false;
 }
 
 /**

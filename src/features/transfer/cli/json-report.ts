@@ -52,6 +52,7 @@ export function createJsonTransferReport(
         ...(warnings.length > 0 && { warnings }),
         ...(end.hazards !== undefined && { hazards: toHazardsJson(end.hazards, task) }),
         ...(state === 'done' && end.atomicity !== undefined && { atomic: end.atomicity === 'atomic' }),
+        ...(end.unknownWrites !== undefined && { unknownWrites: end.unknownWrites }),
         ...(end.denials !== undefined && { denials: end.denials.map(({ text }) => text) }),
         ...(Object.keys(uncompared).length > 0 && { uncompared }),
         ...(end.ignored !== undefined && { ignored: end.ignored }),

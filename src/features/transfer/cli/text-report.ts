@@ -20,6 +20,7 @@ import { hasStoppedOnConflict } from './exit-code.ts';
 import { formatCounterSummary } from './format-counters.ts';
 import { formatLocalFileChanges } from './local-files.ts';
 import type { SubtreeOrExportFileArgument, TransferOperationAndOperands } from './parsed-command.ts';
+import { formatUnknownWrites } from './unknown-write-list.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { describeFilterPreview } from '#core/filter/describe-preview.ts';
 import { formatLocalDateTimeWithOffset } from '#platform/runtime/local-time.ts';
@@ -230,6 +231,7 @@ function formatSummary(end: JobResult, options: TextTransferReportOptions, isRes
     ...formatOutcome(end, options),
     ...(dryRun ? formatFilterPreview(end) : []),
     ...formatAtomicity(end),
+    ...formatUnknownWrites(end),
     ...formatParents(end, dryRun),
     ...(end.denials ?? []).map(({ text }) => `  ${text}`),
     ...formatSkipReasons(end),
@@ -318,7 +320,7 @@ function formatResumeHint(end: JobResult, { undoTitle }: TextTransferReportOptio
  */
 function formatCounts(
   task: TransferOperationAndOperands,
-  { progress: { counts }, warnings, ignored = 0 }: JobResult,
+  { progress: { counts }, warnings, ignored = 0, unknownWrites }: JobResult,
   isWritten: boolean,
 ): string {
   const exported = isWritten ? 'written' : 'read';
@@ -343,6 +345,7 @@ function formatCounts(
           [counts.create, task.verb === 'export' ? exported : created],
           [counts.change, 'updated'],
           [counts.remove, 'deleted'],
+          [unknownWrites?.count ?? 0, 'unknown'],
           ...equal,
           [counts.leave, 'skipped'],
           [counts.fail, 'failed'],

@@ -56,7 +56,11 @@ export async function saveUndoRecord(
     ensemble: connect,
     path,
     state: isDone ? 'done' : 'unfinished',
-    outcome: end && { counts: end.result.progress.counts, exitCode: end.exitCode, isIncomplete: end.exitCode !== 0 },
+    outcome: end && {
+      counts: findCounts(command, end.result),
+      exitCode: end.exitCode,
+      isIncomplete: end.exitCode !== 0,
+    },
     archive,
     bytes: stats?.size,
     modifiedMs: stats?.mtimeMs,
@@ -78,6 +82,12 @@ export async function saveUndoRecord(
 
   if (isDone) await pruneTrash(dirname(file), [file]);
   return toRecordId(file);
+}
+
+/** Returns undefined if the counts may miss some of the archive's writes. */
+function findCounts({ hasEarlierRun }: TransferCommand, { state, unknownWrites, progress }: JobResult) {
+  const isKnown = state === 'done' || (hasEarlierRun !== true && unknownWrites === undefined);
+  return isKnown ? progress.counts : undefined;
 }
 
 function listRecordedSteps(command: TransferCommand, result?: JobResult): RecordedStep[] {

@@ -24,6 +24,7 @@ import type {
 import { splitLowerCounters, type CounterDifferenceGroup } from '#core/model/sequence-counters.ts';
 import { describeWriteHeap } from '#core/model/write-heap.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
+import { describeUnknownWrites } from '#core/transfer/unknown-writes.ts';
 import { ConsoleError, createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
@@ -116,6 +117,8 @@ export async function runConsoleJob(
     ...others
   } = await running;
   printDenials(call, denials);
+  if (others.unknownWrites !== undefined)
+    call.print('note', [toBackendMessageSegment(call.state.translation, describeUnknownWrites(others.unknownWrites))]);
   const failed = counts.fail + counts.leave + incomplete - existing - countExpectedSkips(leftOut, false);
   const throwIfEnded = (): void => {
     throwIfCancelled(call.signal);

@@ -87,6 +87,7 @@ export const errorMessages = {
   PlanMismatch: 'The plan cannot be applied',
   BadPlan: 'The plan cannot be used',
   NothingWritten: 'Nothing was written',
+  PartlyUndone: 'Some writes could not be undone',
   MoveIncomplete: 'Some znodes cannot be moved to the target',
   TooManyJobs: 'Too many jobs are running',
   NotResumable: 'This job cannot be resumed',

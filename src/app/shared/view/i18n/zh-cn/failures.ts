@@ -90,6 +90,7 @@ export const errorMessages: TranslationOf<typeof enError> = {
   PlanMismatch: '无法应用该计划',
   BadPlan: '无法使用该计划',
   NothingWritten: '未写入任何内容',
+  PartlyUndone: '部分写入未能撤销',
   MoveIncomplete: '部分节点无法移动到目标位置',
   TooManyJobs: '正在运行的任务过多',
   NotResumable: '此任务无法继续',

@@ -19,6 +19,11 @@ export const job: BackendTranslations<typeof jobMessages> = {
     sourceInTarget: '源 {source} 位于目标 {target} 之内，而此任务会删除目标中的节点，可能误删源节点。请选择其他目标',
     changedAfterPreview: '{path} 在预览之后发生了变化。请重新检查差异',
     multiRefused: '服务器未应用所选的更改：{cause}',
+    quotaExceeded: '写入 {path} 会超出硬配额（QuotaExceeded）',
+    quotaUndone: '写入 {path} 会超出硬配额（QuotaExceeded），因此任务已撤销其 {n} 次写入',
+    quotaPartlyUndone:
+      '写入 {path} 会超出硬配额（QuotaExceeded），且任务有 {n} 次写入未能撤销：{paths}。其他客户端已修改这些节点，或服务器拒绝了撤销。请检查这些节点',
+    unknownWrites: '服务器可能还应用了 {n} 次写入，但其响应已丢失：{paths}',
     selectionLost: '无法运行任务，因为所选节点的记录已丢失。请重新检查差异',
     countersHidden:
       'ClickHouse Keeper 不提供顺序计数器的值，因此无法保留计数器。如需从 ZooKeeper 迁移，请使用 clickhouse-keeper-converter',
