@@ -65,6 +65,14 @@ test('a refused job reverts its writes, and neither counts nor records them', as
   expect(end.progress.counts).toMatchObject({ create: 0, change: 0, remove: 0, fail: 1 });
 });
 
+test('values grow one at a time, so that none is written after the refused one', async () => {
+  const ensemble = createEnsemble(() => undefined);
+  ensemble.put('/s/d', 'newer');
+  ensemble.put('/t/d', 'old');
+  await mirror(ensemble);
+  expect(ensemble.node('/t/d').version).toBe(0);
+});
+
 test('a quota that is not enforced lets the job finish in steps', async () => {
   const ensemble = createEnsemble();
   const { end } = await mirror(ensemble);
