@@ -11,11 +11,12 @@ export function maskDigestHashes(acl: readonly Acl[]): readonly Acl[] {
 
 const maskDigestHash = (id: Id): Id => (id.scheme === 'digest' ? { ...id, id: id.id.replace(/:.*/s, ':x') } : id);
 
+const toEntryKey = ({ perms, id }: Acl): string => `${perms}:${id.scheme}:${id.id}`;
+
 /** Removes duplicate entries, as a server does (PrepRequestProcessor.fixupACL). */
 export function dedupeAclEntries(acl: readonly Acl[]): readonly Acl[] {
-  const key = ({ perms, id }: Acl): string => `${perms}:${id.scheme}:${id.id}`;
   const seen = new Set<string>();
-  return acl.filter((entry) => !seen.has(key(entry)) && seen.add(key(entry)) !== undefined);
+  return acl.filter((entry) => !seen.has(toEntryKey(entry)) && seen.add(toEntryKey(entry)) !== undefined);
 }
 
 /** Compares the entries of two ACLs in order, and ignores duplicates. */
@@ -31,6 +32,15 @@ export function matchAcls(a: readonly Acl[] | null, b: readonly Acl[] | null): '
   if (a === null || b === null) return 'unknown';
   if (!isAclHidden(a) && !isAclHidden(b)) return areAclsEquivalent(a, b) ? 'same' : 'different';
   return areAclsEquivalent(maskDigestHashes(a), maskDigestHashes(b)) ? 'unknown' : 'different';
+}
+
+/**
+ * Whether an ACL with hidden digest hashes has the same users and permissions as `known`, in any order. A user with two
+ * passwords has two entries, and needs both in `known`.
+ */
+export function matchesHiddenAcl(known: readonly Acl[], hidden: readonly Acl[]): boolean {
+  const toKey = (acl: readonly Acl[]): string => JSON.stringify(maskDigestHashes(acl).map(toEntryKey).sort());
+  return toKey(dedupeAclEntries(known)) === toKey(hidden);
 }
 
 /**

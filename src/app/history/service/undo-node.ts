@@ -6,8 +6,10 @@
  */
 
 import type { CallOptions, ZooKeeper } from '#core/client/api.ts';
+import { matchesHiddenAcl } from '#core/model/acl-comparison.ts';
+import { hasMaskedDigest, type Id } from '#core/model/acl.ts';
 import { isKeeperError, KeeperError, UsageError } from '#core/model/errors.ts';
-import type { ParentAcl } from '#core/model/inherited-acl.ts';
+import { expandAuthEntries, type ParentAcl } from '#core/model/inherited-acl.ts';
 import type { Stat } from '#core/model/stat.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { isRetryableError, type TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
@@ -260,7 +262,7 @@ class NodeUndo {
 
 /** Queues the state that undoing `entry` replaces. The caller must flush the recorder before it writes. */
 export function recordReplacedState(
-  { tools, recorder }: UndoContext,
+  { tools, recorder, identities }: UndoContext,
   entry: JournalEntry,
   current: ZnodeBeforeImage,
   again: boolean,
@@ -273,7 +275,21 @@ export function recordReplacedState(
   const isCreated = entry.createdIn !== undefined && current.kind !== 'ephemeral';
   const { kind, ttlMs } = isCreated || current.stat.czxid === entry.stat.czxid ? entry : current;
   const data = entry.action === 'setAcl' ? null : current.data;
-  recorder.add({ ...current, data, kind, ttlMs, after, ...(again && { again }) });
+  const acl = revealCreatedAcl(entry, current, identities);
+  recorder.add({ ...current, ...acl, data, kind, ttlMs, after, ...(again && { again }) });
+}
+
+/** A redo needs the digest hashes of a created znode. If the server hides them, the entry of the create has them. */
+function revealCreatedAcl(
+  entry: JournalEntry,
+  { acl, aclMasked }: ZnodeBeforeImage,
+  identities: readonly Id[],
+): Pick<ZnodeBeforeImage, 'acl' | 'aclMasked'> {
+  if (entry.action !== 'create' || entry.acl === null || acl === null || !aclMasked) return { acl, aclMasked };
+
+  const created = expandAuthEntries(entry.acl, identities);
+  const isKnown = !hasMaskedDigest(created) && matchesHiddenAcl(created, acl);
+  return isKnown ? { acl: created, aclMasked: false } : { acl, aclMasked };
 }
 
 export function recordRecreation({ tools, recorder }: UndoContext, entry: JournalEntry, stat: Stat | null): void {

@@ -77,14 +77,14 @@ export async function executeWritePlan(
 
 async function createStepOptions(run: TransferJobRun, options: ExecuteWritePlanOptions): Promise<StepPlannerOptions> {
   const { target, strategy, acls, counters, widening } = options;
-  const rules = run.options.isUndoable
-    ? [...options.rules, keepUnsavableZnodes(run.hazards.below(target.path))]
-    : options.rules;
-
   const endpoint = run.endpoint(target);
   // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that
   // process children first.
   const session = strategy.childrenFirst ? { own: [], reported: null } : await endpoint.readIdentities();
+  const rules = run.options.isUndoable
+    ? [...options.rules, keepUnsavableZnodes(run, target.path, session)]
+    : options.rules;
+
   return {
     root: target.path,
     client: await endpoint.client(),
