@@ -79,6 +79,7 @@ export const hazardMessages = defineMessages('hazard', {
     'Undo cannot restore {n} {n|znode, because it is|znodes, because they are} ephemeral or {n|its ACL|their ACLs} cannot be read in full: {paths}.',
   opensParent:
     '{n} new {n|znode|znodes} would give more clients access than {n|its parent does|their parents do}: {paths}.',
+  addsReader: '{n} new {n|znode|znodes} would get a reader who cannot read {n|its parent|their parents}: {paths}.',
   publishesValue:
     '{n} {n|znode is|znodes are} private in the source, but everyone could read {n|it|them} in the target: {paths}.',
   substituteAcl: '{n} new {n|znode|znodes} would get a substitute for a hidden ACL: {paths}.',
@@ -147,6 +148,7 @@ export const hazardLabels = defineMessages('hazardLabel', {
   keptByNumber: 'high sequence number',
   notRestorable: 'cannot be undone',
   opensParent: 'open below a protected parent',
+  addsReader: 'has a reader that its parent lacks',
   publishesValue: 'publishes a private value',
   substituteAcl: 'substitute ACL',
   unequalTableVersions: 'unequal table versions',
@@ -166,6 +168,8 @@ export const hazardLabels = defineMessages('hazardLabel', {
 export const hazardAdvice = defineMessages('hazardAdvice', {
   widensAccess: "Use --inherit-acl to keep the target's ACLs, or --accept-acl to write those of the source.",
   opensParent: "Use --inherit-acl to give new znodes their parent's ACL, or --accept-acl to open them.",
+  addsReader:
+    'First create each one with "zooscope create --acl" and the ACL that it should have, or use --accept-acl.',
   publishesValue: 'Omit --inherit-acl and --acl to copy their ACLs, or add --accept-acl to publish them.',
   substituteAcl: 'Add credentials with ADMIN permission, or use --accept-acl to accept the substitute.',
   widerThanParent: "Use --inherit-acl to give new znodes their parent's ACL.",

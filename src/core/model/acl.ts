@@ -108,3 +108,7 @@ export function equalAcls(a: readonly Acl[], b: readonly Acl[]): boolean {
 export function hasMaskedDigest(acl: readonly Acl[]): boolean {
   return acl.some(({ id }) => id.scheme === 'digest' && id.id.endsWith(':x'));
 }
+
+/** Names an identity without its digest hash, as in `digest:app`. */
+export const formatUserName = ({ scheme, id }: Id): string =>
+  `${scheme}:${scheme === 'digest' ? id.replace(/:.*/s, '') : id}`;

@@ -60,6 +60,7 @@ const RULES = {
   possibleLockout: { effect: 'informs', limitsUndo: true },
   widensAccess: { effect: 'stops', ...ACCEPT_ACL, needsSelection: true },
   opensParent: { effect: 'stops', ...ACCEPT_ACL, implies: 'widerThanParent' },
+  addsReader: { effect: 'stops', ...ACCEPT_ACL, implies: 'widerThanParent' },
   publishesValue: { effect: 'stops', ...ACCEPT_ACL, implies: 'exposesValue' },
   substituteAcl: { effect: 'skips', ...ACCEPT_ACL, implies: 'aclNotCopied' },
   temporaryAcl: { effect: 'informs', ignoresQuiet: true },

@@ -2,7 +2,16 @@
 
 import { getGrantedPerms, widensAccess } from './acl-comparison.ts';
 import { isAuthenticatedIdentity } from './acl-rights.ts';
-import { WORLD_ANYONE_ID, OPEN_ACL, Perms, equalIds, hasMaskedDigest, type Acl, type Id } from './acl.ts';
+import {
+  WORLD_ANYONE_ID,
+  OPEN_ACL,
+  Perms,
+  equalIds,
+  formatUserName,
+  hasMaskedDigest,
+  type Acl,
+  type Id,
+} from './acl.ts';
 
 /**
  * The ACL that a new znode inherits from its ancestor, or the reason why that ACL is not known.
@@ -93,7 +102,7 @@ export function findAclRisksForMissingParents(
     .filter(({ id, perms }) => (perms & ~getGrantedPerms(parentAcl, id)) !== 0);
   const granted = parentAcl.reduce((all, { perms }) => all | perms, 0);
   return {
-    droppedUsers: [...new Set(dropped.map(({ id }) => `digest:${id.id.slice(0, id.id.indexOf(':'))}`))],
+    droppedUsers: [...new Set(dropped.map(({ id }) => formatUserName(id)))],
     lacksAdmin: (granted & Perms.ADMIN) === 0,
     lacksDelete: (granted & Perms.DELETE) === 0,
   };

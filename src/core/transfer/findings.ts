@@ -13,6 +13,8 @@ export interface ZnodeFindings {
   readonly refusal?: SettingsRefusal | 'changed';
   /** Set if the target keeps an ACL with more readers than the source has. */
   readonly isExposed?: true;
+  /** The users who may read a new znode by the stated ACL, but not its parent and its siblings. */
+  readonly excludedReaders?: readonly string[];
   /** The state of the target whose ignored settings are kept, and the ignored keys that could not be kept. */
   readonly ignored?: { readonly version: string; readonly keys: string };
   /** Set if the target already has everything that a saved plan shows as new. */

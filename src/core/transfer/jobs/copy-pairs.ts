@@ -18,6 +18,7 @@ import {
   type ZnodePairStream,
 } from '../walk/pairs.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
+import { findExcludedReaders } from '../write/added-readers.ts';
 import { createNodeRereader } from '../write/execute-plan.ts';
 import { createReviewStage } from '../write/review.ts';
 import type { CopyPass } from './copy-pass.ts';
@@ -47,6 +48,7 @@ const SOURCE_STAGES: readonly CopyStage[] = [
 const EVIDENCE_STAGES: readonly CopyStage[] = [
   (pairs, { run, valueChecks }) => valueChecks?.observe(run, pairs),
   (pairs, pass) => pass.privateValues?.observe(pairs, (after) => readWantedPairs(pass, after, null)),
+  findExcludedReaders,
   countChanged,
   (pairs, { differenceRecorder }) => differenceRecorder?.observe(pairs),
   predictDenials,

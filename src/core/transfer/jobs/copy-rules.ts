@@ -8,6 +8,7 @@ import {
 } from '../config-files/job-rules.ts';
 import { guardUnstatedData, keepZnodesUnfitForZkui, warnAboutLineEndings } from '../import-guards.ts';
 import { limitToListed } from '../saved-plan/limit-writes.ts';
+import { guardExcludedReaders } from '../write/added-readers.ts';
 import { guardInheritedAcls, guardOpenAcls, warnAboutPublishedCreates } from '../write/ignored-acls.ts';
 import { chooseNewAcl } from '../write/new-acls.ts';
 import { guardIgnoredFields, guardKeptAcls, skipUncopiableParts } from '../write/partial-copies.ts';
@@ -66,6 +67,7 @@ export const COPY_RULES: readonly RuleFactory[] = [
   guardUnwritableTargets,
   guardOpenAcls,
   guardInheritedAcls,
+  guardExcludedReaders,
   ({ widening }) => widening?.rule,
 ];
 

@@ -188,6 +188,13 @@ export const addsReader = (before: readonly Acl[], after: readonly Acl[]): boole
     : aclExposesData(after, before);
 
 /**
+ * Returns a stated ACL without the permissions of its `auth` entries. They name the job's own login, which has the value
+ * already, and which the login that saves a plan cannot know. The entries stay, because an empty ACL counts as open.
+ */
+export const ignoreOwnLogin = (acl: readonly Acl[]): readonly Acl[] =>
+  acl.map((entry) => (entry.id.scheme === 'auth' ? { ...entry, perms: 0 } : entry));
+
+/**
  * Whether a recorded value would get a new reader in a znode with the ACL `current`. An unknown ACL is no evidence of
  * that. Every undo uses this rule.
  */

@@ -56,6 +56,7 @@ export const hazard: BackendTranslations<typeof hazardMessages> = {
     applicationData: '{n} 个节点属于已识别的应用，可能正在使用：{paths}。',
     keptByNumber: '序号顺序与创建顺序不一致，因此额外保留序号最大的 {n} 个节点：{paths}。',
     notRestorable: '{n} 个节点是临时节点，或其 ACL 无法完整读取，因此撤销时无法恢复：{paths}。',
+    addsReader: '{n} 个新节点将可被无权读取其父节点的用户读取：{paths}。',
     opensParent: '{n} 个新节点将比其父节点允许更多客户端访问：{paths}。',
     publishesValue: '{n} 个节点在来源中是私有的，但在目标中所有人都可以读取：{paths}。',
     substituteAcl: '{n} 个新节点的 ACL 被隐藏，将改用替代 ACL：{paths}。',
@@ -124,6 +125,7 @@ export const hazardLabel: BackendTranslations<typeof hazardLabels> = {
     applicationData: '应用数据',
     keptByNumber: '序号较大',
     notRestorable: '无法撤销',
+    addsReader: '比父节点多出读取者',
     opensParent: '在受保护的父节点下开放',
     publishesValue: '公开私有值',
     substituteAcl: '替代 ACL',
@@ -145,6 +147,7 @@ export const hazardNextStep: BackendTranslations<typeof hazardAdvice> = {
   area: 'hazardAdvice',
   messages: {
     widensAccess: '请使用 --inherit-acl 保留目标的 ACL，或使用 --accept-acl 写入来源的 ACL。',
+    addsReader: '请先用“zooscope create --acl”以应有的 ACL 创建这些节点，或使用 --accept-acl。',
     opensParent: '请使用 --inherit-acl 让新节点继承父节点的 ACL，或使用 --accept-acl 开放这些节点。',
     publishesValue: '请去掉 --inherit-acl 和 --acl 以复制其 ACL，或加上 --accept-acl 公开这些节点。',
     substituteAcl: '请添加具有 ADMIN 权限的凭据，或使用 --accept-acl 接受替代 ACL。',
