@@ -22,8 +22,9 @@ import { WritePipeline } from './pipeline.ts';
 import { planSteps, type StepBatch } from './plan-steps.ts';
 import type { WritePlanStep } from './plan.ts';
 import type { PlannedDifferences } from './planned-differences.ts';
-import type { ReadTargetZnodeFn, StepPlannerOptions } from './planner-options.ts';
+import type { ReadTargetZnodeFn, StepPlannerOptions, WritePlannerOptions } from './planner-options.ts';
 import { TransferWritePlanner } from './planner.ts';
+import { saveParentsWithNewAcls } from './resumed-removals.ts';
 import { showSteps, type ShowOptions } from './show-steps.ts';
 import type { WriteRule } from './step.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
@@ -118,7 +119,7 @@ async function applySteps(
 
   const look = createNodeRereader(run, target, strategy);
   const ordering = { ...planning, isMoveSource, before: unmade?.store ?? null, tools, look };
-  const planner = new TransferWritePlanner(ordering, from);
+  const planner = new TransferWritePlanner(ordering, await refreshCheckpoint(run, options, ordering));
   const reports = createWritePipelineHooks({ ...options, run, endpoint, root, planner, created, temporary });
   const hooks = unmade?.observe(reports) ?? reports;
   const batcher = strategy.childrenFirst ? new DeleteBatcher(endpoint, run.control) : new CreateBatcher(endpoint);
@@ -151,6 +152,18 @@ async function applySteps(
 
   await run.log.flush();
   if (planner.stopped !== null) throw planner.stopped;
+}
+
+/** The source of a move stays if its ACL has changed, because its copy would lack that ACL. */
+async function refreshCheckpoint(
+  run: TransferJobRun,
+  { target, strategy, from, isMoveSource }: ExecuteWritePlanOptions,
+  { before: store, session }: Pick<WritePlannerOptions, 'before' | 'session'>,
+): Promise<JobCheckpoint | null> {
+  if (from === null || store === null || isMoveSource === true) return from;
+
+  const look = createNodeRereader(run, target, { ...strategy, acl: true });
+  return saveParentsWithNewAcls({ run, root: target.path, session, store, look }, from);
 }
 
 async function writeInBatches(
