@@ -28,6 +28,14 @@ export const jobMessages = defineMessages('job', {
     'the sequence counter or version of {paths} would be too low for its application, so that numbers would repeat. Keeping it means advancing it {steps} times, which exceeds the limit of {limit}',
   countersNotKept:
     'the source was not deleted, because {n} sequence {n|counter|counters} could not be advanced in the target. Fix the listed failures and resume the job, or move without keeping the counters',
+  substituteLocksOut:
+    'The ACL of {n} {n|znode|znodes} ({paths}) was hidden, and the substitute {acl} would lock out {users}.',
+  substituteKeepsUsers: 'The ACL of {n} {n|znode|znodes} ({paths}) was hidden, and its substitute is {acl}.',
+  substituteForUnknown:
+    'The ACL of {n} {n|znode|znodes} ({paths}) is unknown, and the substitute {acl} would lock out any other user.',
+  noSubstitute: 'The ACL of {n} {n|znode|znodes} ({paths}) was hidden, and a substitute needs credentials.',
+  moreSubstitutes:
+    '{n} more {n|znode has another hidden ACL|znodes have other hidden ACLs}, whose users may be locked out too.',
   undoTableVersions:
     "the undo would leave the version of {paths} unequal to the metadata_version of the table's replicas, so that ClickHouse cannot alter the table. A version cannot be lowered. To undo it anyway, accept that in the preview, or run zooscope undo with --accept-table-version",
   serverHeap:

@@ -103,8 +103,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     const { undo } = await run(importFiles({ 'db/url': 'new', 'mq/url': 'new' }, '/t'));
     await create({ 't/db/new': 'later' });
     const items = ['leave db hasChildren', 'leave hasChildren', 'remove db/url', 'remove mq', 'remove mq/url'];
-    expect(await runJson([...undo, ...flags, '--dry-run'])).toMatchObject({ code: 1, items });
-    expect(await runJson([...undo, ...flags])).toMatchObject({ code: 1, items });
+    expect(await runJson([...undo, ...flags, '--partial', '--dry-run'])).toMatchObject({ code: 1, items });
+    expect(await runJson([...undo, ...flags, '--partial'])).toMatchObject({ code: 1, items });
   });
 
   test('advises only steps that an undo has, for a missing parent', async () => {

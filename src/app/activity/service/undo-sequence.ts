@@ -17,6 +17,7 @@ function omitRepeatedCreates(earlier: PreviewItems, later: PreviewItems): Previe
 export function joinPreviews(first: UndoPreview, second: UndoPreview, isOneConnection: boolean): UndoPreview {
   const nextIndex = Math.max(-1, ...first.items.map(({ index }) => index)) + 1;
   const parents = [...(first.parents ?? []), ...(second.parents ?? [])];
+  const substitutes = [...(first.substitutes ?? []), ...(second.substitutes ?? [])];
   const later = isOneConnection ? omitRepeatedCreates(first.items, second.items) : second.items;
   return {
     ...second,
@@ -24,6 +25,7 @@ export function joinPreviews(first: UndoPreview, second: UndoPreview, isOneConne
     items: [...first.items, ...later.map((item) => ({ ...item, index: item.index + nextIndex }))],
     total: first.total + second.total - (second.items.length - later.length),
     ...(parents.length > 0 && { parents }),
+    ...(substitutes.length > 0 && { substitutes }),
     undoBytes: first.undoBytes + second.undoBytes,
   };
 }

@@ -33,6 +33,7 @@ import UndoPreviewList from './UndoPreviewList.vue';
 import {
   countUndoChanges,
   describeRecreation,
+  describeSubstitutes,
   describeUndo,
   findAclConsent,
   isAlreadyReverted,
@@ -129,6 +130,8 @@ const submitLabel = computed(() => {
 });
 /** The key of the ACL checkbox's label. A preview that accepts exposed values no longer names them. */
 const aclConsent = ref<ReturnType<typeof findAclConsent>>();
+/** It outlasts the preview, so that the checkbox does not move while a tick loads the next one. */
+const substitutes = ref<string[]>([]);
 
 const describeChoice = (choice: 'leave' | 'overwrite'): string =>
   t(`history.conflictChoices.${choice === 'overwrite' && operation.kind === 'create' ? 'delete' : choice}`);
@@ -148,6 +151,7 @@ async function loadPreview(): Promise<void> {
   clear();
   await load((signal) => history.previewUndo(toRequest(), signal));
   if (preview.value !== null && !isAclChecked.value) aclConsent.value = findAclConsent(preview.value);
+  if (preview.value !== null) substitutes.value = describeSubstitutes(preview.value);
   const failure = previewFailure.value;
   if (failure?.code !== 'TargetUnconfirmed' && failure?.code !== 'OtherEnsemble') return;
   targetMismatch.value = failure;
@@ -234,6 +238,7 @@ async function undo(): Promise<void> {
       />
     </template>
     <Checkbox v-if="preview?.unequalTables" v-model="isTableChecked" :label="t('history.acceptTableVersions')" />
+    <p v-for="text in aclConsent ? substitutes : []" :key="text" class="warning text-warning">{{ text }}</p>
     <Checkbox v-if="aclConsent" v-model="isAclChecked" :label="t(`history.${aclConsent}`)" />
     <template v-if="skip && (previewFailure || targetMismatch)" #aside>
       <Button @click="skip">{{ t('history.skip') }}</Button>

@@ -40,6 +40,12 @@ export function findAclConsent(
   return hasExposedValues(preview) || !isComplete(preview) ? 'acceptBothAcls' : 'acceptSubstituteAcl';
 }
 
+/** Returns the ACLs that would replace hidden ones, and who would lose access. */
+export function describeSubstitutes({ substitutes = [] }: UndoPreview): string[] {
+  const { translateBackend } = useText();
+  return substitutes.map((substitute) => formatPathsInText(translateBackend(substitute)));
+}
+
 /** Returns what the undo will do. */
 export function describeUndo(operation: HistoryOperation, preview: UndoPreview): string[] {
   return [...describeChanges(operation, preview), ...describeOnlyCopy(preview)];

@@ -157,6 +157,8 @@ export const UndoPreview = v.object({
   parents: v.optional(v.array(v.object({ path: NodePathSchema, acl: v.string() }))),
   /** The number of deleted znodes whose ACL was hidden. They get a substitute if `substituteAcl` is accepted. */
   hiddenAcls: v.optional(CountSchema),
+  /** Shows the substitute for each hidden ACL of the change, and whom it locks out. */
+  substitutes: v.optional(v.array(KeyedMessageSchema)),
   /** Names the ClickHouse tables whose versions would be unequal, which is the hazard `unequalTableVersions`. */
   unequalTables: v.optional(v.string()),
   /** Set if the operation was one transaction, but its undo cannot be. */

@@ -30,7 +30,7 @@ export function getArchiveSubtree({ record }: RecordedJob, { side }: RecordedSte
 
 export function toOperations(job: RecordedJob, context: JobContext): HistoryOperation[] {
   const { id, record, file } = job;
-  const { atMs, kind, isPartial, undoes, outcome } = record;
+  const { atMs, kind, isPartial, undoes, outcome, atomic } = record;
   const jobId = kind === 'move' ? id : record.together?.[0];
 
   return record.steps.map((step, at) => {
@@ -56,6 +56,7 @@ export function toOperations(job: RecordedJob, context: JobContext): HistoryOper
       ...(jobId !== undefined && { jobId }),
       ...(undoes && { undoes: toOperationId(undoes.id, undoes.step) }),
       ...(outcome && { outcome }),
+      ...(atomic && { atomic }),
       nodes: 0,
       bytes: 0,
       state: state === 'unfinished' ? 'kept' : state,

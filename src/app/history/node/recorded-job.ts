@@ -66,6 +66,8 @@ export const UndoRecord = v.object({
   state: State,
   /** How the last run has ended, unless it was killed. */
   outcome: v.optional(OperationOutcome),
+  /** Set if the job has sent its writes as one transaction. */
+  atomic: v.optional(v.literal(true)),
   /** The state of each step, once an undo has begun. */
   stepStates: v.optional(v.array(State)),
   /** The final name of the archive, and its size once it has that name. */

@@ -6,15 +6,14 @@ import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { findCommonAncestor, getParentPath, isInSubtree } from '#core/model/znode-path.ts';
 import { findTableMetadataPath, ListedVersionFinder } from '#core/transfer/counters/application-numbers.ts';
 import type { JournalEntry } from './journal-entry.ts';
-import { needsSubstituteAcl } from './substitute-acls.ts';
+import { HiddenAcls, needsSubstituteAcl } from './substitute-acls.ts';
 
 export class OperationSummary {
   /** The number of znodes that the operation created, and their common ancestor. */
   readonly created = { count: 0, root: '' };
   /** Whether the operation has set the ACL of a znode without reading its value. */
   hasUnreadValues = false;
-  /** The first znode to recreate whose ACL was hidden. */
-  hiddenAclPath: string | null = null;
+  readonly hiddenAcls = new HiddenAcls();
   /** The indexes of the saved values that may be a ClickHouse table's `metadata` or a replica's `metadata_version`. */
   readonly tableEntries = new Set<number>();
   /** The number of children to recreate, by the path of their parent. */
@@ -35,7 +34,7 @@ export class OperationSummary {
     if (mayBeParent && isRestricted(entry)) this.#restricted.set(path, index);
     if (!isSelected) return;
 
-    if (needsSubstituteAcl(entry)) this.hiddenAclPath ??= path;
+    if (needsSubstituteAcl(entry)) this.hiddenAcls.add(entry);
     this.#addRecreated(entry);
   }
 

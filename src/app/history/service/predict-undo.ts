@@ -1,5 +1,6 @@
 /** Predicts the result of undoing some entries, with the rules that the undo itself uses. Nothing is written. */
 
+import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import type { SessionIdentities } from '#core/model/acl-rights.ts';
@@ -30,6 +31,8 @@ import {
 export interface UndoPredictionInput extends UndoDecisionInput {
   /** Set if a znode whose ACL was hidden may be recreated for this session. */
   readonly substituteLogin: SessionIdentities | null;
+  /** Shows those substitutes and whom they lock out, whether or not the user has accepted them. */
+  readonly substitutes: readonly KeyedMessage[];
   readonly findRecreations: RecreationFinder;
   /** Whether the undo recreates a child of this znode. */
   readonly isParent: (path: string) => boolean;
@@ -101,8 +104,11 @@ export class UndoPredictor {
   readonly #replaced = new Set<string>();
   readonly #recreated = new Set<string>();
   readonly #removedChildren = new Map<string | null, number>();
+  readonly #isAllOrNothing: boolean;
 
-  constructor(input: UndoPredictionInput) {
+  /** @param isAllOrNothing If so, no znode stays because of another one, which would hide its own reason. */
+  constructor(input: UndoPredictionInput, isAllOrNothing = false) {
+    this.#isAllOrNothing = isAllOrNothing;
     this.#input = { ...input, pendingAcls: this.#pendingAcls, laterValues: this.#laterValues };
   }
 
@@ -194,7 +200,7 @@ export class UndoPredictor {
     }
 
     if (holdsOriginal(planned) && isUndoObstacle(step)) this.#earlier.isOriginalMissing = true;
-    if (keepsCreatedZnodes(entry, outcome)) this.#earlier.hasFailedWrites = true;
+    if (!this.#isAllOrNothing && keepsCreatedZnodes(entry, outcome)) this.#earlier.hasFailedWrites = true;
 
     if (entry.action !== 'delete' || !this.#input.isParent(path)) return;
     this.#lacking.set(path, isUndoObstacle(step) && current === null ? null : []);

@@ -16,6 +16,8 @@ import {
 import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import type { Acl } from '#core/model/acl.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
+import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
+import { probeDenial } from '#core/transfer/write/denial-probe.ts';
 import { isUndoWrite, type UndoStep } from './predict-undo.ts';
 import { readAclBeforeImage } from './read-before-image.ts';
 import type { TemporaryUndoAcls } from './undo-acls.ts';
@@ -32,6 +34,9 @@ export interface DenialCheck {
   readIdentities(): Promise<SessionIdentities>;
   readonly signal: CancelSignal;
 }
+
+/** The permission that reverts each action. */
+const NEEDED_PERMISSIONS = { create: 'delete', delete: 'create', setData: 'write', setAcl: 'admin' } as const;
 
 interface GuardedRequest {
   readonly step: UndoStep;
@@ -58,6 +63,21 @@ export async function predictDenials(check: DenialCheck, steps: readonly UndoSte
 export async function findDeniedSteps(check: DenialCheck, steps: readonly UndoStep[]): Promise<Set<UndoStep>> {
   const { denied } = await selectDenied(check, await listRequestsOnExistingZnodes(check, steps));
   return new Set(denied.map(({ step }) => step));
+}
+
+/** Like `findDeniedSteps`, but asks the server about the first one, because one with skipACL denies nothing. */
+export async function findConfirmedDenials(
+  endpoint: TransferEnsembleConnection,
+  undo: Pick<DenialCheck, 'plan' | 'temporaryAcls'>,
+  steps: readonly UndoStep[],
+): Promise<Set<UndoStep>> {
+  const check = { ...undo, readIdentities: () => endpoint.readIdentities(), signal: endpoint.signal };
+  const denied = await endpoint.read((bulk) => findDeniedSteps({ ...check, bulk }, steps.filter(isUndoWrite)));
+
+  const [first] = denied;
+  if (first === undefined) return denied;
+  const { path, action } = first.entry;
+  return (await probeDenial(endpoint, path, NEEDED_PERMISSIONS[action])) ? denied : new Set();
 }
 
 async function selectDenied(check: DenialCheck, requests: readonly GuardedRequest[]) {

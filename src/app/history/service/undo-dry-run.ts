@@ -5,12 +5,20 @@ import type { ValueDetails } from '#core/model/value-details.ts';
 import type { ValueComparer } from '#core/transfer/values/ports.ts';
 import type { ZnodeSiblings } from '#core/values/znode-secrets.ts';
 import { estimateEntryBytes } from './journal-entry.ts';
-import { isUndoWrite, UndoPredictor, type UndoPredictionInput, type UndoStep } from './predict-undo.ts';
+import { isUndoObstacle, isUndoWrite, UndoPredictor, type UndoPredictionInput, type UndoStep } from './predict-undo.ts';
+import {
+  ALL_OR_NOTHING,
+  createDeniedOutcome,
+  isCheckedAsWhole,
+  isInTransaction,
+  refuseWrites,
+} from './refused-transaction.ts';
 import { findDeniedSteps } from './undo-denials.ts';
 import type { PlannedUndoEntry } from './undo-plan.ts';
-import { isUncounted, toInverseWrite } from './undo-rules.ts';
+import { isUncounted } from './undo-rules.ts';
 import { UndoRun, type UndoJobDeps, type UndoRunRequest } from './undo-run.ts';
 import type { PlannedUndo } from './undo-setup.ts';
+import { toMultiOps } from './undo-transaction.ts';
 
 /** The current values of a batch are in memory together, so a batch grows only while they are small. */
 const BATCH_ENTRIES = { min: 100, max: 3_200 };
@@ -37,6 +45,30 @@ class UndoDryRun extends UndoRun<UndoDryRunRequest> {
   async #predictAll(): Promise<void> {
     const undo = await this.plan();
     const input = await this.check(undo, this.request.earlierSide?.operationId);
+    await (isCheckedAsWhole(undo) ? this.#predictTransaction(undo, input) : this.#predictInBatches(undo, input));
+  }
+
+  async #predictTransaction(undo: PlannedUndo, input: UndoPredictionInput): Promise<void> {
+    const { endpoint } = this;
+    const { allowsPartial } = this.request;
+    const entries = await undo.plan.load(undo.isPending);
+    const { steps, parents } = await endpoint.read((bulk) =>
+      new UndoPredictor(input, !allowsPartial).predict(bulk, entries, endpoint.signal),
+    );
+    const denied = await this.#findDenied(undo, input, steps);
+
+    const own = steps.filter(({ entry }) => isInTransaction(entry));
+    const isIncomplete = own.some((step) => isUndoObstacle(step) || denied.has(step));
+    if (isIncomplete && !allowsPartial) return this.#report(refuseWrites(steps, ALL_OR_NOTHING, denied), denied);
+
+    const operations = toMultiOps(own, endpoint.juteMaxBuffer);
+    const fit = typeof operations === 'string' ? operations : 'atomic';
+    this.jobRun.atomicity = isIncomplete ? 'incomplete' : fit;
+    for (const { path } of parents) this.reportCreatedParent(path);
+    await this.#report(steps, denied);
+  }
+
+  async #predictInBatches(undo: PlannedUndo, input: UndoPredictionInput): Promise<void> {
     const predictor = new UndoPredictor(input);
     const { endpoint } = this;
     await this.#findLaterValues(undo, predictor);
@@ -44,7 +76,7 @@ class UndoDryRun extends UndoRun<UndoDryRunRequest> {
     for await (const batch of this.#toBatches(undo.plan.read(undo.isPending))) {
       const { steps, parents } = await endpoint.read((bulk) => predictor.predict(bulk, batch, endpoint.signal));
       for (const { path } of parents) this.reportCreatedParent(path);
-      await this.#report(undo, input, steps);
+      await this.#report(steps, await this.#findDenied(undo, input, steps));
 
       const bytes = steps.reduce((sum, { current }) => sum + (current?.data?.length ?? 0), 0);
       const next = bytes > MAX_BATCH_BYTES / 2 ? BATCH_ENTRIES.min : this.#batchEntries * 2;
@@ -62,16 +94,16 @@ class UndoDryRun extends UndoRun<UndoDryRunRequest> {
     }
   }
 
-  async #report({ plan }: PlannedUndo, { temporaryAcls }: UndoPredictionInput, steps: readonly UndoStep[]) {
+  #findDenied({ plan }: PlannedUndo, { temporaryAcls }: UndoPredictionInput, steps: readonly UndoStep[]) {
     const { endpoint } = this;
     const check = { plan, temporaryAcls, readIdentities: () => endpoint.readIdentities(), signal: endpoint.signal };
-    const denied = await endpoint.read((bulk) => findDeniedSteps({ ...check, bulk }, steps));
+    return endpoint.read((bulk) => findDeniedSteps({ ...check, bulk }, steps));
+  }
 
+  async #report(steps: readonly UndoStep[], denied: ReadonlySet<UndoStep>): Promise<void> {
     for (const step of steps) {
       const { entry, current } = step;
-      let { outcome } = step;
-      if (denied.has(step))
-        outcome = { action: 'fail', reason: 'NoAuth', message: null, denied: toInverseWrite(entry) };
+      let outcome = denied.has(step) ? createDeniedOutcome(entry) : step.outcome;
       if (outcome.action === 'remove') outcome = { ...outcome, dataLength: current?.stat.dataLength ?? 0 };
       if (!isUncounted(entry, outcome)) this.reportEntry(entry, { ...outcome, ...(await this.#describe(step)) });
     }

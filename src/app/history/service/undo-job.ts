@@ -8,13 +8,14 @@ import { getParentPath } from '#core/model/znode-path.ts';
 import type { JobHandle, JobResult } from '#core/transfer/api.ts';
 import { CreateBatcher } from '#core/transfer/write/create-batcher.ts';
 import { CreatedZnodeJournalWriter } from '#core/transfer/write/created-journal.ts';
-import { isAtomicOperation } from '../contract/history.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { InProgressJournalOperation } from './journal.ts';
 import { findMoveRoute } from './move-route.ts';
 import { holdsOriginal, keepZnode } from './predict-undo.ts';
+import { isCheckedAsWhole, isInTransaction } from './refused-transaction.ts';
 import { noteSubstituteAcl, withSubstituteAcl } from './substitute-acls.ts';
 import { UndoCounterRestorer } from './undo-counters.ts';
+import { findConfirmedDenials } from './undo-denials.ts';
 import { createMissingParent, undoJournalEntry, type UndoContext } from './undo-node.ts';
 import { undoEntries } from './undo-pipeline.ts';
 import type { EntryFilter, PlannedUndoEntry } from './undo-plan.ts';
@@ -31,8 +32,6 @@ import type { PlannedUndo } from './undo-setup.ts';
 import { undoInTransaction } from './undo-transaction.ts';
 
 export interface UndoJobRequest extends UndoRunRequest {
-  /** Whether the user accepts that only a part of an atomic operation is undone. */
-  readonly allowsPartial: boolean;
   /** Forbids creating missing parents and undoing a transaction in steps. */
   readonly isStrict?: boolean;
   /** The undo is itself recorded in the journal. This journal operation stores the values that the undo overwrites. */
@@ -97,9 +96,8 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     this.#undo = undo;
     this.#mayHaveWritten = true;
 
-    const isAtomic = this.request.indexes === null && plan.damaged === 0 && isAtomicOperation(operation);
     try {
-      if (isAtomic && (await this.#undoAtomically(context))) await this.#restoreCounters(context);
+      if (isCheckedAsWhole(undo) && (await this.#undoAtomically(context))) await this.#restoreCounters(context);
       else await this.#undoStepwise(context);
     } finally {
       await this.#setFinalAcls(context);
@@ -218,16 +216,23 @@ class UndoJob extends UndoRun<UndoJobRequest> {
   /** Returns false if the entries must be undone separately. */
   async #undoAtomically(context: JobContext): Promise<boolean> {
     const { plan, isPending } = context.undo;
-    const steps = await undoInTransaction(context, {
-      entries: await plan.load(isPending),
+    const { temporaryAcls } = context;
+    const pending = await plan.load(isPending);
+    const { steps, atomicity } = await undoInTransaction(context, {
+      entries: pending.filter(({ image }) => isInTransaction(image)),
       allowsPartial: this.request.allowsPartial,
       isStrict: this.request.isStrict === true,
       createParents: (parents) => this.#createParents(context, parents),
+      findDenied: (refused) => findConfirmedDenials(this.endpoint, { plan, temporaryAcls }, refused),
     });
+    this.jobRun.atomicity = atomicity;
     if (steps === null) return false;
 
     for (const entry of await plan.load((index) => !isPending(index))) await this.#undoEntry(context, entry);
     for (const { planned, outcome } of steps) this.#finishEntry(context, planned, outcome);
+
+    const createdParents = atomicity === 'atomic' ? pending.filter(({ image }) => !isInTransaction(image)) : [];
+    for (const entry of createdParents) await this.#undoEntry(context, entry);
     return true;
   }
 

@@ -56,6 +56,8 @@ export class UndoPlan {
   readonly damaged: number;
   /** The number of entries in the file, which is above every index. */
   readonly length: number;
+  /** The estimated size of all entries in memory. */
+  readonly bytes: number;
   /** The paths whose data and ACL the operation has both set. Each has two entries. */
   readonly dataAndAclPaths: ReadonlySet<string>;
   /** See `OperationSummary.listRestrictedParents`. */
@@ -70,6 +72,7 @@ export class UndoPlan {
     this.#options = options;
     this.summary = scan.summary;
     this.length = scan.groups.values.length;
+    this.bytes = scan.sizes.values.values().reduce((sum, bytes) => sum + bytes, 0);
     this.damaged = Math.max(this.length, recordedNodes) - scan.valid;
     this.dataAndAclPaths = scan.dataAndAclPaths;
     this.restrictedParents = scan.summary.listRestrictedParents();

@@ -9,6 +9,7 @@ import { isAtomicOperation, type UndoPreview, type UndoRequest } from '../contra
 import { findOnlyCopy } from './only-copies.ts';
 import { isUndoWrite, UndoPredictor, type UndoStep } from './predict-undo.ts';
 import { isPlaceholderBeforeImage } from './read-before-image.ts';
+import { isCheckedAsWhole } from './refused-transaction.ts';
 import { measureRequiredSteps } from './required-steps.ts';
 import { needsSubstituteAcl } from './substitute-acls.ts';
 import { predictDenials } from './undo-denials.ts';
@@ -69,7 +70,7 @@ export async function previewUndo(
   const selected = indexes && new Set(indexes);
   const undo = await loadUndo({ journal, operationId, indexes: selected, conflicts, accepts, moves });
   const { operation, plan, isPending } = undo;
-  const checked = await plan.load(isPending, isAtomicOperation(operation) ? Infinity : MAX_PREVIEW_ENTRIES);
+  const checked = await plan.load(isPending, isCheckedAsWhole(undo) ? Infinity : MAX_PREVIEW_ENTRIES);
 
   const checkedIndexes = new Set(checked.map(({ index }) => index));
   const isChecked = (index: number): boolean => checkedIndexes.has(index);
@@ -93,7 +94,8 @@ export async function previewUndo(
     ({ planned, outcome }) => outcome.reason === 'aclMasked' && needsSubstituteAcl(planned.image),
   ).length;
   const tables = onlyCopy === null ? await findUnequalTables(undo, input, client.bulk, signal) : [];
-  const isStepwise = indexes === null && isAtomicOperation(operation) && toMultiOps(steps, juteMaxBuffer) === null;
+  const fitsMulti = isCheckedAsWhole(undo) && Array.isArray(toMultiOps(steps, juteMaxBuffer));
+  const isStepwise = indexes === null && isAtomicOperation(operation) && !fitsMulti;
   const counterSteps = client.capabilities.cversionCountsChildren
     ? (await measureRequiredSteps(undo, (request) => request(client.bulk), signal)).excess
     : null;
@@ -104,6 +106,7 @@ export async function previewUndo(
       parents: parents.map(({ path, acl }) => ({ path, acl: acl.map(formatAcl).join(',') })),
     }),
     ...(hiddenAcls > 0 && { hiddenAcls }),
+    ...(input.substitutes.length > 0 && { substitutes: [...input.substitutes] }),
     ...(tables.length > 0 && { unequalTables: formatTablePaths(tables) }),
     ...(isStepwise && { isStepwise }),
     ...(denials.length > 0 && { denials }),

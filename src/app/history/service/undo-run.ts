@@ -1,6 +1,7 @@
 /** What the job of an undo shares with its dry run: the checks before the first write, the reports and the result. */
 
 import type { Clock } from '#core/base/clock.ts';
+import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { CancelledError, UsageError, ZooError } from '#core/model/errors.ts';
 import { HazardRefusal } from '#core/model/hazard-refusal.ts';
@@ -26,6 +27,8 @@ export interface UndoRunRequest extends UndoOptions {
   /** See `CopyOptions.keepCounters`. */
   readonly keepCounters?: boolean | undefined;
   readonly source: JobSessionProvider;
+  /** Whether the user accepts that only a part of an atomic operation is undone. */
+  readonly allowsPartial: boolean;
 }
 
 export interface UndoJobDeps {
@@ -45,6 +48,8 @@ export interface UndoDetailsListener {
   onOnlyCopy?(onlyCopy: OnlyCopy): void;
   /** Called before the first write, with the `metadata` of the tables whose unequal versions the user has accepted. */
   onUnequalTables?(paths: string): void;
+  /** Called before the first write. See `UndoPredictionInput.substitutes`. */
+  onSubstitutes?(substitutes: readonly KeyedMessage[]): void;
 }
 
 const EMPTY_PARENT = { action: 'create', reason: 'emptyParent', message: null } as const;
@@ -84,6 +89,7 @@ export abstract class UndoRun<Request extends UndoRunRequest> extends Controllab
       zxidAfter: null,
       changed: 0,
       counters: run.counters.summary,
+      ...(run.atomicity !== undefined && { atomicity: run.atomicity }),
       ...(run.denials.length > 0 && { denials: run.denials }),
     };
   }
@@ -131,6 +137,7 @@ export abstract class UndoRun<Request extends UndoRunRequest> extends Controllab
       readIdentities: () => endpoint.readIdentities(),
     };
     const input = await createPredictionInput(undo, session, onlyCopy !== null);
+    this.#observer?.onSubstitutes?.(input.substitutes);
     await this.#checkTables(undo, input);
     return input;
   }

@@ -66,8 +66,10 @@ export async function createPredictionInput(
   const hasEarlierUndo = async () =>
     (await journal.operations()).some(({ undoes }) => undoes === operation.operationId);
   const { operationId } = operation;
-  const { hiddenAclPath } = plan.summary;
-  const substitutesAcls = hiddenAclPath !== null && hazards.raise('substituteAcl', hiddenAclPath);
+  const { hiddenAcls } = plan.summary;
+  const { firstPath } = hiddenAcls;
+  const substitutesAcls = firstPath !== undefined && hazards.raise('substituteAcl', firstPath);
+  const login = firstPath === undefined ? null : await session.readIdentities();
 
   return {
     tools,
@@ -76,7 +78,8 @@ export async function createPredictionInput(
     hazards,
     contentPending: false,
     operationId,
-    substituteLogin: substitutesAcls ? await session.readIdentities() : null,
+    substituteLogin: substitutesAcls ? login : null,
+    substitutes: login === null ? [] : hiddenAcls.describeSubstitutes(login),
     hasOnlyCopies,
     isParent: (path) => plan.summary.isParent(path),
     findRecreations: createRecreationFinder(journal, operation, findCommonRootOfOperation(operation)),

@@ -3,6 +3,7 @@
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import type { MultiOp } from '#core/client/api.ts';
 import { Op } from '#core/client/op.ts';
+import type { Atomicity, AtomicityObstacle } from '#core/model/atomicity.ts';
 import { isKeeperError, KeeperError, UsageError } from '#core/model/errors.ts';
 import type { ParentAcl } from '#core/model/inherited-acl.ts';
 import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
@@ -16,6 +17,7 @@ import {
 import { isRetryableError } from '#core/transfer/endpoint.ts';
 import { buildNewZnodeStat } from '#core/transfer/write/perform-write.ts';
 import { isUndoObstacle, isUndoWrite, UndoPredictor, type UndoStep } from './predict-undo.ts';
+import { ALL_OR_NOTHING, refuseWrites } from './refused-transaction.ts';
 import {
   BACKOFF_MS,
   getStateKey,
@@ -29,48 +31,59 @@ import { createUndoFailedOutcome, createUndoSkippedOutcome, type UndoOutcome } f
 
 /** The fixed fields of an operation in a multi, with room for a chroot. */
 const OPERATION_OVERHEAD_BYTES = 128;
-const ALL_OR_NOTHING = createUndoSkippedOutcome('allOrNothing');
 
 export interface UndoTransactionRequest {
   readonly entries: readonly PlannedUndoEntry[];
   readonly allowsPartial: boolean;
   readonly isStrict: boolean;
   createParents(parents: readonly ParentAcl[]): Promise<void>;
+  /** Returns the writes that the server would deny, so that a refusal can list them too. */
+  findDenied(steps: readonly UndoStep[]): Promise<ReadonlySet<UndoStep>>;
+}
+
+export interface UndoTransactionResult {
+  /** Null if the caller must undo each entry separately. */
+  readonly steps: readonly UndoStep[] | null;
+  /** Undefined if the undo is refused. */
+  readonly atomicity: Atomicity | undefined;
 }
 
 /**
  * How one attempt has ended.
  * - applied: the server has applied the multi.
- * - refused: nothing was written, and the outcomes of the steps say why.
+ * - refused: nothing was written, and the outcomes of the steps say why. The remaining writes get `outcome`.
  * - stepwise: one multi cannot hold the writes.
  * - retry: a znode changed meanwhile, or the connection was lost.
  */
 type AttemptResult =
-  | { readonly kind: 'applied' | 'refused'; readonly steps: readonly UndoStep[] }
-  | { readonly kind: 'stepwise' }
+  | { readonly kind: 'applied'; readonly steps: readonly UndoStep[] }
+  | { readonly kind: 'refused'; readonly steps: readonly UndoStep[]; readonly outcome: UndoOutcome }
+  | { readonly kind: 'stepwise'; readonly obstacle: AtomicityObstacle }
   | { readonly kind: 'retry' };
 
 /**
- * @returns The outcomes, or null if the caller must undo each entry separately. That is the case if the user accepts a
- *   partial result, or if there is no conflict but a multi cannot hold the writes and the undo is not strict.
+ * The caller must undo each entry separately if the user accepts a partial result, or if there is no conflict but a
+ * multi cannot hold the writes and the undo is not strict.
+ *
  * @throws ZooError if the ensemble stays unreachable or the journal cannot be written.
  */
 export async function undoInTransaction(
   context: UndoContext,
   request: UndoTransactionRequest,
-): Promise<readonly UndoStep[] | null> {
+): Promise<UndoTransactionResult> {
   const { endpoint } = context;
   const sender = new TransactionSender(context);
 
   for (let attempt = 1; ; attempt++) {
     const result = await attemptTransaction(context, request, sender, attempt === MAX_ATTEMPTS);
-    if (result.kind === 'applied') return result.steps;
-    if (result.kind === 'stepwise') return null;
+    if (result.kind === 'applied') return { steps: result.steps, atomicity: 'atomic' };
+    if (result.kind === 'stepwise') return { steps: null, atomicity: result.obstacle };
 
     if (result.kind === 'refused') {
-      if (request.allowsPartial) return null;
+      if (request.allowsPartial) return { steps: null, atomicity: 'incomplete' };
       sender.discardImages();
-      return result.steps;
+      const denied = await request.findDenied(result.steps);
+      return { steps: refuseWrites(result.steps, result.outcome, denied), atomicity: undefined };
     }
 
     if (attempt > 1) await cancellableSleep(endpoint.clock, BACKOFF_MS * attempt, endpoint.signal);
@@ -85,16 +98,17 @@ async function attemptTransaction(
 ): Promise<AttemptResult> {
   const { endpoint } = context;
   const { steps, parents } = await endpoint.read((client) =>
-    new UndoPredictor(context).predict(client, request.entries, endpoint.signal),
+    new UndoPredictor(context, true).predict(client, request.entries, endpoint.signal),
   );
 
   const applied = sender.resolveLostReply(steps);
   if (applied !== null) return { kind: 'applied', steps: applied };
-  if (steps.some(isUndoObstacle)) return refuseWrites(steps, ALL_OR_NOTHING);
+  if (steps.some(isUndoObstacle)) return refuse(steps, ALL_OR_NOTHING);
 
   const operations = toMultiOps(steps, endpoint.juteMaxBuffer);
-  if (operations === null) return request.isStrict ? refuseWrites(steps, ALL_OR_NOTHING) : { kind: 'stepwise' };
-  if (request.isStrict && parents.length > 0) return refuseWrites(steps, createUndoSkippedOutcome('parentMissing'));
+  if (typeof operations === 'string')
+    return request.isStrict ? refuse(steps, ALL_OR_NOTHING) : { kind: 'stepwise', obstacle: operations };
+  if (request.isStrict && parents.length > 0) return refuse(steps, createUndoSkippedOutcome('parentMissing'));
 
   await request.createParents(parents);
   const multi = await addCounterSteps(context, steps, operations);
@@ -108,7 +122,7 @@ async function attemptTransaction(
 
 /** @throws The error, unless it allows another attempt or is the server's rejection. */
 function classifyFailure(error: unknown, steps: readonly UndoStep[], isLastAttempt: boolean): AttemptResult {
-  if (error instanceof UsageError && error.code === 'RequestTooLarge') return { kind: 'stepwise' };
+  if (error instanceof UsageError && error.code === 'RequestTooLarge') return { kind: 'stepwise', obstacle: 'size' };
 
   const isTransient = isRetryableError(error);
   const isConflict = isKeeperError(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
@@ -122,23 +136,26 @@ function classifyFailure(error: unknown, steps: readonly UndoStep[], isLastAttem
 function describeRejection(error: KeeperError, steps: readonly UndoStep[]): AttemptResult {
   const rejected = steps.find((step) => isUndoWrite(step) && step.entry.path === error.path);
   const outcome = createUndoFailedOutcome(error, rejected?.entry);
-  if (rejected === undefined) return refuseWrites(steps, outcome);
+  if (rejected === undefined) return refuse(steps, outcome);
 
   const marked = steps.map((step) => (step === rejected ? { ...step, outcome } : step));
-  return refuseWrites(marked, ALL_OR_NOTHING);
+  return refuse(marked, ALL_OR_NOTHING);
 }
 
-const refuseWrites = (steps: readonly UndoStep[], outcome: UndoOutcome): AttemptResult => ({
+const refuse = (steps: readonly UndoStep[], outcome: UndoOutcome): AttemptResult => ({
   kind: 'refused',
-  steps: steps.map((step) => (isUndoWrite(step) ? { ...step, outcome } : step)),
+  steps,
+  outcome,
 });
 
-/** Returns the writes of an undo, or null if one multi cannot hold them. */
-export function toMultiOps(steps: readonly UndoStep[], juteMaxBuffer: number): MultiOp[] | null {
+/** Returns the writes of an undo, or why one multi cannot hold them. */
+export function toMultiOps(steps: readonly UndoStep[], juteMaxBuffer: number): MultiOp[] | AtomicityObstacle {
   const writes = steps.filter(isUndoWrite);
-  const operations = writes.map(toMultiOp);
+  const unfit = writes.find((step) => toMultiOp(step) === null);
+  if (unfit !== undefined) return unfit.current === null && !unfit.needsTemporaryAcl ? 'mode' : 'acl';
+
   const bytes = writes.reduce((sum, step) => sum + estimateRequestBytes(step), 0);
-  return bytes <= juteMaxBuffer && operations.every((each) => each !== null) ? operations : null;
+  return bytes <= juteMaxBuffer ? writes.flatMap((step) => toMultiOp(step) ?? []) : 'size';
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Describes the operations in the undo journal that record a job. */
 
 import { getTransferJobKind, type TransferJob, type TransferJobSpec } from '../contract/jobs.ts';
+import type { ReviewSelection } from '../contract/review.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { findCommonAncestor } from '#core/model/znode-path.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
@@ -20,6 +21,7 @@ export function listJournalOperations(
   connections: ConnectionsService,
   work: TransferJobSpec,
   jobId: string,
+  selection?: Pick<ReviewSelection, 'atomic'>,
 ): NewHistoryOperationFields[] {
   if (!isWritingJob(work) || !isJournaledJob(work)) return [];
   const kindFields =
@@ -31,6 +33,7 @@ export function listJournalOperations(
     ...kindFields,
     path,
     jobId,
+    ...(selection?.atomic === true && { atomic: true as const }),
   });
   if (work.kind !== 'move') return [describe(work.connectionId, work.path)];
 

@@ -271,7 +271,7 @@ export class JobService {
     if (!record.dryRun) entry.checkWrites = createJobWriteCheck(this.#deps.connections, work);
     entry.checkWrites?.();
     const engine = await this.#toEngineSpec(work, isResume, record, selection);
-    const operations = record.dryRun ? [] : listJournalOperations(connections, work, record.jobId);
+    const operations = record.dryRun ? [] : listJournalOperations(connections, work, record.jobId, selection);
     return writer.prepareJob(operations, (before) =>
       createJob(engine, toJobOptions(work, record), {
         clock: ports.clock,

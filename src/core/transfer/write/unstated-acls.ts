@@ -3,16 +3,16 @@
  * one that an overwritten znode keeps.
  */
 
-import { listAuthenticatedIdentities, type SessionIdentities } from '../../model/acl-rights.ts';
+import type { SessionIdentities } from '../../model/acl-rights.ts';
 import type { Acl } from '../../model/acl.ts';
-import { findAclRisksForMissingParents } from '../../model/inherited-acl.ts';
 import type { SkipReason } from '../../model/skip-reasons.ts';
 import { isSameNodeData, type NodeDifference, type NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
-import { addsReader, wouldExposeValue } from './acl-rules.ts';
+import { addsReader, ignoreOwnLogin, wouldExposeValue } from './acl-rules.ts';
 import type { PrivateValueIndex } from './private-values.ts';
 import type { RuleContext } from './rule-context.ts';
 import { addWarnings, isCreate, refuseWrite, skipZnode, type WriteRule, type ZnodeStep } from './step.ts';
+import { describeSubstitute } from './substitute-acl.ts';
 
 type PrivateValueContext = RuleContext & { readonly privateValues: PrivateValueIndex | null };
 
@@ -22,17 +22,17 @@ const REPLACES_PRIVATE =
 const EXPOSED_BY_UPDATE = 'the value is that of a private znode, but this znode has a more permissive ACL';
 const EXPOSED_BY_UNDO = 'the old value was private, and the znode has more readers now';
 const EXPOSED_BY_OLD_ACL = 'the znode has a newer value, and the old ACL would give it more readers';
-const HIDDEN = "the digest hashes in the znode's ACL are hidden without ADMIN permission, and a substitute ACL";
+const HIDDEN = "the digest hashes in the znode's ACL are hidden without ADMIN permission, and the substitute";
 
 function describeSubstituteHarm(
   original: readonly Acl[] | null,
   substitute: readonly Acl[],
   session: SessionIdentities,
 ): string | null {
-  if (original === null) return "the znode's ACL is unknown, and a substitute ACL may lock its users out";
-  const { droppedUsers } = findAclRisksForMissingParents(original, substitute, listAuthenticatedIdentities(session));
-  if (droppedUsers.length > 0) return `${HIDDEN} would lock out ${droppedUsers.join(', ')}`;
-  return addsReader(original, substitute) ? `${HIDDEN} would let this session's user read it` : null;
+  const { acl, users } = describeSubstitute(original, substitute, session);
+  if (original === null) return `the znode's ACL is unknown, and the substitute ${acl} may lock its users out`;
+  if (users !== '') return `${HIDDEN} ${acl} would lock out ${users}`;
+  return addsReader(original, substitute) ? `${HIDDEN} ${acl} would let this session's user read it` : null;
 }
 
 /** Returns why the ACL that a new znode inherits would give a private value more readers. */
@@ -90,12 +90,13 @@ export function guardRenamedValues({ privateValues, raise }: PrivateValueContext
   return (step) => {
     if (!isCreate(step) || !step.newAcl.isDefault || step.reason === 'aclMasked') return step;
 
-    const { path, want, newAcl } = step;
-    const harm = describeInheritedHarm(path, want, newAcl.acl, privateValues);
+    const { path, want } = step;
+    const acl = ignoreOwnLogin(step.newAcl.acl);
+    const harm = describeInheritedHarm(path, want, acl, privateValues);
     if (harm !== null)
       return raise('exposesValue', path) ? addWarnings(step, 'exposesValue') : skipWithoutSafeAcl(step, harm);
 
-    const mayReplacePrivate = want.data?.length && privateValues.isWiderThanExtra(newAcl.acl);
+    const mayReplacePrivate = want.data?.length && privateValues.isWiderThanExtra(acl);
     return mayReplacePrivate ? addWarnings(step, 'replacesPrivate') : step;
   };
 }

@@ -61,6 +61,7 @@ export async function saveUndoRecord(
     bytes: stats?.size,
     modifiedMs: stats?.mtimeMs,
     ...(command.hasPartialArchive && { isPartial: true }),
+    ...(result?.atomicity === 'atomic' && { atomic: true }),
     job: basename(jobFolder),
     fingerprint: 'where' in task ? await loadJobFingerprint(jobFolder) : undefined,
     steps: listRecordedSteps(command, result),

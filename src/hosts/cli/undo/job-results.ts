@@ -3,6 +3,7 @@
 import type { HistoryOperation, OnlyCopy } from '#app/history/contract/history.ts';
 import type { UndoPlan } from '#app/history/service/undo-plan.ts';
 import type { UndoDetailsListener } from '#app/history/service/undo-run.ts';
+import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
@@ -25,6 +26,8 @@ export class UndoJobResults implements UndoDetailsListener {
   readonly reasons = new Set<string | null>();
   /** Names the ClickHouse tables whose versions are left unequal. */
   unequalTables: string | undefined;
+  /** Shows the ACLs that would replace hidden ones. */
+  substitutes: readonly KeyedMessage[] = [];
 
   constructor(operation: HistoryOperation) {
     this.#operation = operation;
@@ -36,6 +39,10 @@ export class UndoJobResults implements UndoDetailsListener {
 
   onUnequalTables(paths: string): void {
     this.unequalTables = paths;
+  }
+
+  onSubstitutes(substitutes: readonly KeyedMessage[]): void {
+    this.substitutes = substitutes;
   }
 
   onOnlyCopy(onlyCopy: OnlyCopy): never {

@@ -40,3 +40,15 @@ export function listAcceptingOptions({ acceptAcl, acceptTableVersion }: UndoFlag
   if (acceptTableVersion === true) options.push('--accept-table-version');
   return options;
 }
+
+/** Returns the given flags that decide what the undo writes. */
+export function listUndoFlags(command: UndoFlags): string[] {
+  const flags = Object.entries({
+    '--overwrite': command.overwrite,
+    '--partial': command.partial,
+    '--confirm-target': command.confirmTarget,
+    '--keep-counters': command.keepCounters === true,
+    '--no-keep-counters': command.keepCounters === false,
+  }).flatMap(([flag, isSet]) => (isSet === true ? flag : []));
+  return [...flags, ...listAcceptingOptions(command)];
+}

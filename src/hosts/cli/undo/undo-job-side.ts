@@ -13,6 +13,7 @@ import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
 import { toJournaledJob, type JournaledJob } from '#app/writes/service/journaled-job.ts';
+import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { hazardMessages } from '#core/messages/hazards.ts';
 import { escapeForDisplay, toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -30,7 +31,13 @@ import { createTransferProgressLine } from '#features/transfer/cli/progress.ts';
 import { createTextTransferReport, formatTransferItem } from '#features/transfer/cli/text-report.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
-import { listAclWarnings, listAdvice, listPartialArchiveNotices } from './job-advice.ts';
+import {
+  describeRefusal,
+  describeSplit,
+  listAclWarnings,
+  listAdvice,
+  listPartialArchiveNotices,
+} from './job-advice.ts';
 import { UndoJobResults } from './job-results.ts';
 import type { SideConnection, SideConnections } from './side-connections.ts';
 import { listAcceptingOptions, type ParsedUndoCommand } from './parsed-command.ts';
@@ -59,9 +66,14 @@ export interface JobUndo {
   readonly undoIds: string[];
 }
 
-interface Pass {
-  readonly dryRun: boolean;
+/** What the options or an answer have accepted. */
+interface Consent {
   readonly accepts: readonly HazardKind[];
+  readonly allowsPartial: boolean;
+}
+
+interface Pass extends Consent {
+  readonly dryRun: boolean;
   readonly onItems: (items: readonly JobNodeResult[]) => void;
   readonly onProgress?: UndoJobDeps['onProgress'] | undefined;
 }
@@ -71,12 +83,19 @@ interface EndedPass {
   readonly result: JobResult | null;
   readonly reasons: ReadonlySet<string | null>;
   readonly unequalTables: string | undefined;
+  readonly substitutes: readonly KeyedMessage[];
   readonly undoId: string | undefined;
   /** The exit code for the signal that interrupted the job, if any. */
   readonly interrupted: number | null;
 }
 
 const nowMs = (): number => nodeJsClock.monotonicMs();
+
+/** The znodes that a refusal merely holds back would bury its reasons. */
+function isListed({ action, reason }: JobNodeResult, { dryRun, json }: ParsedUndoCommand): boolean {
+  if (reason === 'allOrNothing') return json === true;
+  return dryRun === true || action !== 'same';
+}
 
 const loadComparer = async (dataDirectory: string) =>
   (await import('#features/transfer/cli/patch-comparer.ts')).loadChangeComparer(dataDirectory);
@@ -90,6 +109,7 @@ export class SideUndo {
   readonly #task: TransferOperationAndOperands;
   /** Whether a question has named the unequal versions of a table. */
   #hasNamedTables = false;
+  #hasShownSubstitutes = false;
 
   constructor(
     undo: JobUndo,
@@ -119,27 +139,51 @@ export class SideUndo {
     const deleted = new DeletedZnodeList();
     const onItems = (items: readonly JobNodeResult[]): void => {
       deleted.addResults(this.#task, items);
-      report.items(dryRun ? items : items.filter(({ action }) => action !== 'same'));
+      report.items(items.filter((item) => isListed(item, command)));
     };
 
-    const byOptions = listAcceptedHazards(listAcceptingOptions(command));
+    const accepts = listAcceptedHazards(listAcceptingOptions(command));
+    const byOptions = { accepts, allowsPartial: command.partial === true };
     const consent = hooks.terminal.isTty && !yes && !dryRun ? await this.#confirm(byOptions) : byOptions;
     const onProgress: Pass['onProgress'] = (progress) => jsonReport?.progress(progress);
-    const ended = Array.isArray(consent)
-      ? await this.#runPass({ dryRun, accepts: consent, onItems, onProgress })
-      : consent;
+    const ended = 'accepts' in consent ? await this.#runPass({ ...consent, dryRun, onItems, onProgress }) : consent;
     if (ended.result === null) return ended.interrupted ?? EXIT_USAGE;
 
     const { sides } = this.#connection;
     const result = await addFailureHints(ended.result, sides, sides.command);
     const { undoId } = ended;
     const archive = json === true && undoId !== undefined ? { undoId, needsAuth: command.auth.length > 0 } : null;
-    report.end(result, result.resumable && !dryRun, archive, dryRun && json !== true ? undefined : deleted);
+    // The report would say that a dry run has written a transaction.
+    const { atomicity: _atomicity, ...predicted } = result;
+    if (dryRun) report.end(predicted, false, archive, json === true ? deleted : undefined);
+    else report.end(result, result.resumable, archive, deleted);
+
+    this.#advise(result, ended);
+    return this.#chooseExitCode(result, ended);
+  }
+
+  #advise(result: JobResult, ended: EndedPass): void {
+    const { command, deps } = this.#undo;
+    const { reasons } = ended;
     if (!this.#hasNamedTables) this.#warnAboutTables(ended);
-    for (const text of listAdvice(result, ended.reasons)) deps.stderr(`zooscope: ${text}\n`);
+    this.#showSubstitutes(ended);
+    if (command.dryRun === true) this.#warnAboutSplit(result);
+
+    const advice = reasons.has('allOrNothing') ? [describeRefusal(command, reasons)] : listAdvice(result, reasons);
+    for (const text of advice) deps.stderr(`zooscope: ${text}\n`);
     if (result.failure !== null && result.state === 'stopped')
       deps.stderr(`zooscope: ${toSingleLine(result.failure.message)}\n`);
-    return this.#chooseExitCode(result, ended);
+  }
+
+  #showSubstitutes({ reasons, substitutes }: EndedPass): void {
+    if (this.#hasShownSubstitutes || !reasons.has('aclMasked')) return;
+    for (const { text } of substitutes) this.#undo.deps.stderr(`zooscope: warning: ${text}\n`);
+    this.#hasShownSubstitutes = true;
+  }
+
+  #warnAboutSplit(planned: JobResult): void {
+    const warning = describeSplit(planned);
+    if (warning !== undefined) this.#undo.deps.stderr(`zooscope: warning: ${warning}\n`);
   }
 
   #warnAboutTables({ unequalTables: paths }: EndedPass): void {
@@ -160,10 +204,9 @@ export class SideUndo {
   /**
    * Plans the undo, and asks if it would write.
    *
-   * @param byOptions The hazards that the command's options accept.
-   * @returns All accepted hazards, or the plan if that has ended early.
+   * @returns What the options and the answer accept, or the plan if that has ended early.
    */
-  async #confirm(byOptions: HazardKind[]): Promise<HazardKind[] | EndedPass> {
+  async #confirm(byOptions: Consent): Promise<Consent | EndedPass> {
     const { deps } = this.#undo;
     const examples: string[] = [];
     const onItems = (items: readonly JobNodeResult[]): void => {
@@ -171,15 +214,17 @@ export class SideUndo {
         if ((item.action === 'leave' || item.action === 'fail') && examples.length < MAX_EXAMPLES)
           examples.push(formatTransferItem(item, this.#task, true) ?? '');
     };
-    const accepts = [...byOptions];
-    // The question names the tables, so they must not refuse its plan.
-    const plan = () => this.#runPass({ dryRun: true, accepts: [...accepts, 'unequalTableVersions'], onItems });
+    const accepts = [...byOptions.accepts];
+    // The question names the tables and the skipped znodes, so they must not refuse its plan.
+    const plan = () =>
+      this.#runPass({ dryRun: true, accepts: [...accepts, 'unequalTableVersions'], allowsPartial: true, onItems });
 
     let planned = await plan();
     const aclWarnings = planned.result?.state === 'done' ? listAclWarnings(planned.result) : [];
     if (aclWarnings.length > 0) {
       for (const line of examples.splice(0)) deps.stderr(`  ${line}\n`);
       for (const text of aclWarnings) deps.stderr(`zooscope: warning: ${text}\n`);
+      this.#showSubstitutes(planned);
       accepts.push(...UNDO_ACL_HAZARDS);
       planned = await plan();
     }
@@ -191,8 +236,10 @@ export class SideUndo {
     this.#warnAboutZnodes(planned.result, examples);
     this.#warnAboutTables(planned);
     if (this.#hasNamedTables) accepts.push('unequalTableVersions');
+    this.#showSubstitutes(planned);
+    this.#warnAboutSplit(planned.result);
     await this.#ask(planned.result);
-    return accepts;
+    return { accepts, allowsPartial: byOptions.allowsPartial || planned.result.atomicity === 'incomplete' };
   }
 
   #warnAboutZnodes({ progress: { counts }, createdParents = [] }: JobResult, examples: readonly string[]): void {
@@ -258,18 +305,23 @@ export class SideUndo {
       result,
       reasons: results.reasons,
       unequalTables: results.unequalTables,
+      substitutes: results.substitutes,
       undoId,
       interrupted: interruption.exitCode(),
     };
   }
 
-  async #createJob({ dryRun, accepts }: Pass, listeners: Omit<UndoJobDeps, 'clock' | 'tools'>): Promise<JournaledJob> {
+  async #createJob(
+    { dryRun, accepts, allowsPartial }: Pass,
+    listeners: Omit<UndoJobDeps, 'clock' | 'tools'>,
+  ): Promise<JournaledJob> {
     const { command, journal, writer, jobId } = this.#undo;
     const { operationId, path, ensemble, profileId, target } = this.#operation;
     const request = {
       indexes: null,
       conflicts: command.overwrite === true ? 'overwrite' : 'leave',
       accepts,
+      allowsPartial,
       keepCounters: command.keepCounters,
       source: this.#connection.source,
       moves: this.#createMoveLookup(),
@@ -282,7 +334,7 @@ export class SideUndo {
     }
 
     const origin = { ensemble, profileId, ...(target && { target }), ...(jobId !== undefined && { jobId }) };
-    return writer.prepareUndo(createUndoJob, origin, this.#operation, { ...request, allowsPartial: true }, listeners);
+    return writer.prepareUndo(createUndoJob, origin, this.#operation, request, listeners);
   }
 
   #createMoveLookup(): MoveLookup {

@@ -18,7 +18,7 @@ import type { ParsedConsoleCommand } from '#features/console/cli/command.ts';
 import { createJsonFileStore } from '#platform/files/json-file-store.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { resolveRecordedConnection } from './login-options.ts';
-import { listAcceptingOptions, type ParsedUndoCommand } from './parsed-command.ts';
+import { listUndoFlags, type ParsedUndoCommand } from './parsed-command.ts';
 
 export async function undoJournalChange(
   sides: HistoryChange,
@@ -117,14 +117,7 @@ function toConsoleCommand(
   command: ParsedUndoCommand,
 ): ParsedConsoleCommand {
   const { auth, login, timeout = DEFAULT_CONNECT_TIMEOUT_MS, json = false, yes = false, dryRun = false } = command;
-  const flags = Object.entries({
-    '--overwrite': command.overwrite,
-    '--partial': command.partial,
-    '--patch': command.patch,
-    '--confirm-target': command.confirmTarget,
-    '--keep-counters': command.keepCounters === true,
-    '--no-keep-counters': command.keepCounters === false,
-  }).flatMap(([flag, isSet]) => (isSet === true ? flag : []));
+  const patch = command.patch === true ? ['--patch'] : [];
 
   return {
     kind: 'basic',
@@ -135,7 +128,7 @@ function toConsoleCommand(
       json,
       juteMaxBuffer: command.juteMaxbuffer,
     },
-    words: ['undo', ...flags, ...listAcceptingOptions(command), getUndoId(side)],
+    words: ['undo', ...listUndoFlags(command), ...patch, getUndoId(side)],
     texts: [],
     file: null,
     readOnly: false,

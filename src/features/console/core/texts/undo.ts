@@ -11,7 +11,12 @@ export const CONSOLE_UNDO_TEXTS_EN = {
     'Warning: the change was one transaction, but its undo needs several. Other clients can see a part of it.',
   undoCreatedParent: 'Created the missing parent {path} without data.',
   undoAllOrNothing:
-    'Nothing was undone, because the change was one transaction. Run "undo --partial {id}" to undo the other znodes, or "undo --overwrite {id}" to discard the later changes.',
+    'Nothing was undone, because the change was one transaction. Run "{partial}" to undo the other znodes, or "{whole}" to {effects}.',
+  undoOnlyPartial:
+    'Nothing was undone, because the change was one transaction. Remove the causes, or run "{partial}" to undo the other znodes.',
+  'undoEffect.--overwrite': 'discard the later changes',
+  'undoEffect.--accept-acl': 'accept the change of access',
+  'undoEffect.and': ' and ',
   undoWillExpose: 'Warning: the undo lets more clients read a private value of {path}.',
   undoWillSubstituteAcl:
     'Warning: the undo replaces the hidden ACL of {nodes} {nodes|znode|znodes}, which may lock out {nodes|its|their} users.',

@@ -40,6 +40,7 @@ import { addCounterFlagHint, COUNTER_FLAGS, parseKeepCounters } from '../writing
 import { listFlagAcceptances } from '../writing/hazard-flags.ts';
 import { toConsoleWriteSession } from '../writing/undo-stack.ts';
 import { createTargetError, describeOwnSide, findOperationsToUndo, listChanges } from '../writing/undo-list.ts';
+import { createAllOrNothingError } from '../writing/undo-refusal.ts';
 import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
 import { isSameTarget } from '#app/connections/contract/target.ts';
 import { findTargetMismatch } from '#app/connections/service/target.ts';
@@ -118,6 +119,7 @@ async function announceUndo(
   }
   if (asks && preview.unequalTables !== undefined) asked.push('unequalTableVersions');
 
+  printDenials(call, preview.substitutes);
   for (const parent of preview.parents ?? []) call.warn('undoWillCreateParent', parent);
   if (preview.unequalTables !== undefined) call.warn('undoUnequalTables', { paths: preview.unequalTables });
   if (preview.isStepwise) call.warn('undoStepwise', {});
@@ -205,6 +207,7 @@ async function restoreOperation(
   if (state !== 'done') call.note('undoInterrupted', { id });
   throwIfCancelled(call.signal);
   if (failure !== null) throw addCounterFlagHint(failure);
+  if (notRestored.some(({ reason }) => reason === 'allOrNothing')) throw createAllOrNothingError(call, notRestored, id);
   if (notRestored.length > 0) throw explainIncompleteUndo(notRestored, id);
 }
 
@@ -217,8 +220,6 @@ function explainIncompleteUndo(notRestored: readonly UnrestoredNode[], id: strin
   if (exposing > 0 && !hasConflict) return createCommandError('undoExposes', { nodes: exposing, id });
   const hidden = notRestored.filter(({ reason }) => reason === 'aclMasked').length;
   if (hidden > 0 && !hasConflict) return createCommandError('undoHiddenAcls', { nodes: hidden, id });
-  if (notRestored.some(({ reason }) => reason === 'allOrNothing'))
-    return createCommandError('undoAllOrNothing', { id });
   const conflicting = notRestored.filter(({ reason }) => CONFLICT_REASONS.includes(reason ?? '')).length;
   if (conflicting > 0) return createCommandError('undoConflict', { nodes: conflicting, id });
   const unconfirmed = notRestored.filter(({ reason }) => reason === 'unconfirmed');
@@ -240,7 +241,7 @@ function predictIncompleteUndo(
   const writes = items.filter((item) => !isSkippedItem(item) && item.action !== 'same').length;
   const isAllOrNothing = isAtomicOperation(operation) && !call.args.isEnabled('--partial');
   if (writes > 0 && isAllOrNothing && skipped.some(({ reason }) => reason !== 'ephemeral'))
-    return createCommandError('undoAllOrNothing', { id });
+    return createAllOrNothingError(call, skipped, id);
   const error = explainIncompleteUndo(skipped, id);
   return error.key === 'notAll' ? createCommandError('undoWouldSkip', { nodes: skipped.length }) : error;
 }
@@ -285,6 +286,7 @@ async function printUndoPatch(
     indexes: null,
     conflicts: getConflictChoice(call),
     keepCounters: parseKeepCounters(call),
+    allowsPartial: true,
     // The preview has named the tables, and only the undo itself is refused for them.
     accepts: [...listFlagAcceptances(call), ...asked, 'unequalTableVersions' as const],
     source: toLiveSubtreeRef(call, path).source,

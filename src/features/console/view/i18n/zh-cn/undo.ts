@@ -14,8 +14,11 @@ export const undoTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     undoWillBeDenied: '警告：服务器很可能会拒绝部分写入（NoAuth）。请先添加凭据。',
     undoStepwise: '警告：此变更是一个事务，但撤销需要多个事务。其他客户端可能看到中间状态。',
     undoCreatedParent: '已以空数据创建缺失的父节点 {path}。',
-    undoAllOrNothing:
-      '此变更是一个事务，因此未撤销任何内容。运行“undo --partial {id}”可撤销其余节点，运行“undo --overwrite {id}”可丢弃之后的变更。',
+    undoAllOrNothing: '此变更是一个事务，因此未撤销任何内容。运行“{partial}”可撤销其余节点，运行“{whole}”可{effects}。',
+    undoOnlyPartial: '此变更是一个事务，因此未撤销任何内容。请先消除上述原因，或运行“{partial}”撤销其余节点。',
+    'undoEffect.--overwrite': '丢弃之后的变更',
+    'undoEffect.--accept-acl': '接受访问权限的变化',
+    'undoEffect.and': '并',
     undoWillExpose: '警告：撤销后，{path} 的私有值将可被更多客户端读取。',
     undoWillSubstituteAcl: '警告：撤销会替换 {nodes} 个节点被隐藏的 ACL，原有用户可能因此无法访问。',
     undoSubstitutedAcl: '警告：{path} 原有的 ACL 被隐藏，因此使用了替代 ACL。',

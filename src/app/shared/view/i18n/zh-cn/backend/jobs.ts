@@ -26,6 +26,11 @@ export const job: BackendTranslations<typeof jobMessages> = {
       '{paths} 的顺序计数器或版本号将低于应用所需的值，导致编号重复。保留它需要推进 {steps} 次，超过了 {limit} 次的上限',
     countersNotKept:
       '目标中有 {n} 个顺序计数器未能推进，因此没有删除源节点。请解决列出的问题后继续任务，或在不保留计数器的情况下移动',
+    substituteLocksOut: '{n} 个节点（{paths}）的 ACL 被隐藏，使用替代 ACL {acl} 后，{users} 将无法访问。',
+    substituteKeepsUsers: '{n} 个节点（{paths}）的 ACL 被隐藏，其替代 ACL 为 {acl}。',
+    substituteForUnknown: '{n} 个节点（{paths}）的 ACL 未知，使用替代 ACL {acl} 后，其他用户都将无法访问。',
+    noSubstitute: '{n} 个节点（{paths}）的 ACL 被隐藏，需要凭据才能使用替代 ACL。',
+    moreSubstitutes: '另有 {n} 个节点的其他 ACL 也被隐藏，其用户同样可能无法访问。',
     undoTableVersions:
       '撤销后 {paths} 的版本号将与该表各副本的 metadata_version 不一致，ClickHouse 将无法再对该表执行 ALTER。版本号无法调低。如仍要撤销，请在预览中确认，或运行 zooscope undo 并添加 --accept-table-version',
     serverHeap:
