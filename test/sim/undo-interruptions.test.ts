@@ -7,6 +7,7 @@ import { silentLogger } from '#core/base/logger.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { openCommandLineJournal } from '#features/console/cli/journal.ts';
 import { createHome } from '../support/archived-undo.ts';
+import { parseAclList } from './undo/choices.ts';
 import type { Action, Route } from './undo/mixed/actions.ts';
 import { listChangesByCommand } from './undo/mixed/command.ts';
 import { formatTree } from './undo/mixed/ledger.ts';
@@ -37,7 +38,11 @@ test.each([
   ['a complete', 'undone', undefined],
   ['a killed', 'partly', { at: 2, end: 'killBefore' }],
 ] as const)('after the redo of %s undo is undone, the change is %s', async (_name, state, disturbance) => {
-  const { run, undo, undoNewest, readState, readTree } = await startSite(TWO_TREES);
+  const { other, run, undo, undoNewest, readState, readTree } = await startSite(TWO_TREES);
+  // A copy that sets an ACL is written in steps, and so is its undo.
+  await other.setACL('/t/a/z', parseAclList('world:anyone:crwa'), -1);
+  const before = readTree();
+
   const id = await run({ ...COPY, route: 'command' });
   await undo(id, 'window', disturbance);
   await undoNewest();
@@ -45,7 +50,7 @@ test.each([
   expect(await readState(id)).toBe(state);
 
   if (state === 'partly') await undo(id);
-  expect(readTree()).toBe('/t/a=a /t/a/z=az /t/b=b /t/b/z=bz');
+  expect(readTree()).toBe(before);
 });
 
 test('a repeated undo creates a parent that it had restored before another client deleted it', async () => {

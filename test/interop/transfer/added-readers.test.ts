@@ -51,7 +51,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a stated ACL with a reader who
     expect(await readValues()).toEqual(before);
   });
 
-  test('is refused in the console below the job's root, but not for that root', async () => {
+  test("is refused in the console below the job's root, but not for that root", async () => {
     await createShop();
     await create({ 'shop/payments/old': 'x', next: '', 'next/key': 's3cr3t' }, TEAM_ACL);
 

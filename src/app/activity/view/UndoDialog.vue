@@ -131,7 +131,7 @@ const submitLabel = computed(() => {
 /** The key of the ACL checkbox's label. A preview that accepts exposed values no longer names them. */
 const aclConsent = ref<ReturnType<typeof findAclConsent>>();
 /** It outlasts the preview, so that the checkbox does not move while a tick loads the next one. */
-const substitutes = ref<string[]>([]);
+const substitutes = shallowRef<UndoPreview['substitutes']>();
 
 const describeChoice = (choice: 'leave' | 'overwrite'): string =>
   t(`history.conflictChoices.${choice === 'overwrite' && operation.kind === 'create' ? 'delete' : choice}`);
@@ -151,7 +151,7 @@ async function loadPreview(): Promise<void> {
   clear();
   await load((signal) => history.previewUndo(toRequest(), signal));
   if (preview.value !== null && !isAclChecked.value) aclConsent.value = findAclConsent(preview.value);
-  if (preview.value !== null) substitutes.value = describeSubstitutes(preview.value);
+  if (preview.value !== null) substitutes.value = preview.value.substitutes;
   const failure = previewFailure.value;
   if (failure?.code !== 'TargetUnconfirmed' && failure?.code !== 'OtherEnsemble') return;
   targetMismatch.value = failure;
@@ -238,8 +238,10 @@ async function undo(): Promise<void> {
       />
     </template>
     <Checkbox v-if="preview?.unequalTables" v-model="isTableChecked" :label="t('history.acceptTableVersions')" />
-    <p v-for="text in aclConsent ? substitutes : []" :key="text" class="warning text-warning">{{ text }}</p>
-    <Checkbox v-if="aclConsent" v-model="isAclChecked" :label="t(`history.${aclConsent}`)" />
+    <template v-if="aclConsent">
+      <p v-for="text in describeSubstitutes(substitutes)" :key="text" class="warning text-warning">{{ text }}</p>
+      <Checkbox v-model="isAclChecked" :label="t(`history.${aclConsent}`)" />
+    </template>
     <template v-if="skip && (previewFailure || targetMismatch)" #aside>
       <Button @click="skip">{{ t('history.skip') }}</Button>
     </template>

@@ -41,7 +41,7 @@ export function findAclConsent(
 }
 
 /** Returns the ACLs that would replace hidden ones, and who would lose access. */
-export function describeSubstitutes({ substitutes = [] }: UndoPreview): string[] {
+export function describeSubstitutes(substitutes: UndoPreview['substitutes'] = []): string[] {
   const { translateBackend } = useText();
   return substitutes.map((substitute) => formatPathsInText(translateBackend(substitute)));
 }
