@@ -89,6 +89,22 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a rollback', () => {
       expect((await expectExit(2, release())).err).toContain('loses the ACL of 1 znode');
     });
 
+    test.each([
+      ['its old value', 'gone', SHOP_ACL, [], 0],
+      ['another value', 'later', SHOP_ACL, [], 1],
+      ['another value, and --overwrite', 'later', SHOP_ACL, ['--overwrite'], 0],
+      ['another ACL', 'gone', `${DEPLOY}:cdrw`, [], 1],
+    ])('judges a removed znode that is back with %s', async (_name, value, acl, flags, code) => {
+      await create(OLD_VALUES, SHOP_ACL);
+      const before = await read();
+      const { undo } = await expectExit(0, release());
+      await create({ 'shop/removed': value }, acl);
+      const released = await read();
+
+      await expectExit(code, [...undo, ...flags]);
+      expect(await read()).toEqual(code === 0 ? before : released);
+    });
+
     test("applies to the console's mirror", async () => {
       await create({ ...OLD_VALUES, next: '', 'next/changed': 'new', 'next/kept': 'same' }, SHOP_ACL);
       const before = await read();

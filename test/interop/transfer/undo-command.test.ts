@@ -188,7 +188,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
   test('keeps a created znode whose ACL another client has set', async () => {
     const { undo } = await run(importFiles({ a: 'new', b: 'new' }));
     await world.superuser.setACL(`${world.root}/a`, parseAclList(PRIVATE), -1);
-    expect([(await run(undo)).code, await readValues()]).toEqual([1, { a: 'new' }]);
+    expect([(await run([...undo, '--partial'])).code, await readValues()]).toEqual([1, { a: 'new' }]);
   });
 
   test('asks before an undo at a terminal, but not in CI', async () => {

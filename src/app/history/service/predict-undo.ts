@@ -186,7 +186,9 @@ export class UndoPredictor {
       return createUndoSuccessOutcome(isFirst ? 'create' : 'same');
     }
     if (action === 'setAcl' && decision === 'write') this.#pendingAcls.add(path);
-    return createUndoSuccessOutcome(decision === 'replace' ? 'change' : INVERSE_UNDO_ACTIONS[action]);
+    return createUndoSuccessOutcome(
+      decision === 'replace' || decision === 'replaceData' ? 'change' : INVERSE_UNDO_ACTIONS[action],
+    );
   }
 
   #noteStep(step: UndoStep, isAbsent: boolean): void {

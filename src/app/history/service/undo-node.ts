@@ -109,6 +109,7 @@ class NodeUndo {
     for (;;) {
       const step = await this.#prepareWrite();
       if (step === 'replace') return this.#replace();
+      if (step === 'replaceData') return undoJournalEntry(this.#context, { ...entry, action: 'setData' });
       if (step === 'recreate') return undoJournalEntry(this.#context, { ...entry, action: 'delete' });
       if (step === 'defer' || 'action' in step) return step;
       try {

@@ -18,7 +18,7 @@ import { aclExposesData, wouldExposeValue } from '#core/transfer/write/acl-rules
 import type { Recreation } from '../contract/stored-changes.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { findUndoObstacle, isPlaceholderBeforeImage } from './read-before-image.ts';
-import { areAclsEquivalent, matchesRequestedAcl } from '#core/model/acl-comparison.ts';
+import { areAclsEquivalent, matchesHiddenAcl, matchesRequestedAcl } from '#core/model/acl-comparison.ts';
 import { matchesAclHash } from './written-acl.ts';
 import type { DeniedWrite } from '#core/client/explain-denial.ts';
 import type { KeeperError } from '#core/model/errors.ts';
@@ -40,11 +40,12 @@ export interface UndoOutcome {
  * What undo does with a journal entry.
  * - `write`: reverts the change.
  * - `replace`: gives an existing znode the data and ACL of the deleted one.
+ * - `replaceData`: the same, if its hidden ACL has the same users and permissions already.
  * - `recreate`: creates an overwritten znode that has been deleted since.
  * - `defer`: postpones an ACL change, or the data that needs that ACL.
  * - An `UndoOutcome`: nothing is written.
  */
-export type UndoDecision = UndoOutcome | 'write' | 'replace' | 'recreate' | 'defer';
+export type UndoDecision = UndoOutcome | 'write' | 'replace' | 'replaceData' | 'recreate' | 'defer';
 
 export interface UndoDecisionInput {
   readonly tools: TransferPlatformUtils;
@@ -238,10 +239,11 @@ function decideRecreation(
   if (image.kind === 'ephemeral')
     return createUndoSkippedOutcome(rules.conflicts === 'leave' ? 'exists' : 'kindDiffers');
 
-  const hasSameAcl = image.acl !== null && areAclsEquivalent(image.acl, entry.acl ?? []);
+  const matches = image.aclMasked ? matchesHiddenAcl : areAclsEquivalent;
+  const hasSameAcl = image.acl !== null && matches(entry.acl ?? [], image.acl);
   const hasSameData = isSameNodeData(image.data, entry.data);
   if (hasSameAcl && hasSameData) return createUndoSuccessOutcome('same');
-  if (rules.conflicts === 'overwrite') return 'replace';
+  if (rules.conflicts === 'overwrite') return hasSameAcl && image.aclMasked ? 'replaceData' : 'replace';
   if (hasSameAcl && areBothParentsWithoutData(image, entry)) return createUndoSuccessOutcome('same');
 
   // The znode is unreadable, so its differences cannot be listed.

@@ -1,7 +1,11 @@
 /** Keeps a job with an undo from deleting the znodes that it cannot save. */
 
 import { matchesHiddenAcl } from '../../model/acl-comparison.ts';
-import { isAuthenticatedIdentity, listAuthenticatedIdentities, type SessionIdentities } from '../../model/acl-rights.ts';
+import {
+  isAuthenticatedIdentity,
+  listAuthenticatedIdentities,
+  type SessionIdentities,
+} from '../../model/acl-rights.ts';
 import type { Acl } from '../../model/acl.ts';
 import { expandAuthEntries } from '../../model/inherited-acl.ts';
 import { isUnsavable } from '../../model/saving.ts';

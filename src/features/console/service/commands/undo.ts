@@ -119,7 +119,7 @@ async function announceUndo(
   }
   if (asks && preview.unequalTables !== undefined) asked.push('unequalTableVersions');
 
-  printDenials(call, preview.substitutes);
+  for (const problem of preview.substitutes ?? []) call.warn('jobWarning', { problem });
   for (const parent of preview.parents ?? []) call.warn('undoWillCreateParent', parent);
   if (preview.unequalTables !== undefined) call.warn('undoUnequalTables', { paths: preview.unequalTables });
   if (preview.isStepwise) call.warn('undoStepwise', {});
