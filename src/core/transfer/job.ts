@@ -91,10 +91,7 @@ class EngineJob extends ControllableJob {
       zxidBefore: run.zxidBefore,
       zxidAfter: run.zxidAfter,
       changed: run.report.changed,
-      ...(run.report.ignored > 0 && { ignored: run.report.ignored }),
-      ...(run.consistency !== null && { consistency: run.consistency }),
-      ...(run.mayMixStates && { mayMixStates: true }),
-      ...(run.lacksTransactions && { lacksTransactions: true }),
+      ...describeSource(run),
       localFiles: this.#spec.kind === 'export' ? this.#spec.to.getLocalChanges?.() : undefined,
       cautions: isRedacting(this.#spec) ? [] : run.cautions.finish(),
       warnings: state === 'done' ? run.warnings : run.report.warnings,
@@ -102,16 +99,27 @@ class EngineJob extends ControllableJob {
       ...(run.options.dryRun && run.largeValueBytes > 0 && { largeValueBytes: run.largeValueBytes }),
       ...(run.targetNodes !== undefined && { targetNodes: run.targetNodes }),
       ...(hazards.length > 0 && { hazards }),
-      ...(run.atomicity !== undefined && { atomicity: run.atomicity }),
-      ...(run.unknownWrites !== undefined && { unknownWrites: run.unknownWrites }),
-      ...(run.createdParents.length > 0 && { createdParents: run.createdParents }),
-      ...(run.deletedParents.length > 0 && { deletedParents: run.deletedParents }),
+      ...describeWrites(run),
       counters: run.counters.summary,
       ...(run.denials.length > 0 && { denials: run.denials }),
       filterPreview: state === 'done' ? run.filterPreview?.preview : undefined,
     };
   }
 }
+
+const describeSource = (run: TransferJobRun): Partial<JobResult> => ({
+  ...(run.report.ignored > 0 && { ignored: run.report.ignored }),
+  ...(run.consistency !== null && { consistency: run.consistency }),
+  ...(run.mayMixStates && { mayMixStates: true }),
+  ...(run.lacksTransactions && { lacksTransactions: true }),
+});
+
+const describeWrites = (run: TransferJobRun): Partial<JobResult> => ({
+  ...(run.atomicity !== undefined && { atomicity: run.atomicity }),
+  ...(run.unknownWrites !== undefined && { unknownWrites: run.unknownWrites }),
+  ...(run.createdParents.length > 0 && { createdParents: run.createdParents }),
+  ...(run.deletedParents.length > 0 && { deletedParents: run.deletedParents }),
+});
 
 /** The error codes after which a job cannot be resumed, because the same error would occur again. */
 const NON_RESUMABLE_CODES = new Set([

@@ -5,6 +5,7 @@ import { getKindFromStat } from '../../model/stat.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import type { LiveSubtreeRef, ReviewSelection } from '../api.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
+import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { JobResultCollector } from '../job-report.ts';
 import { prefetchBatches, isJobCancellation, type TransferJobRun } from '../run.ts';
@@ -18,7 +19,7 @@ import { CreateBatcher } from './create-batcher.ts';
 import { CreatedZnodeJournalWriter } from './created-journal.ts';
 import { DeleteBatcher } from './delete-batcher.ts';
 import { createWritePipelineHooks } from './hooks.ts';
-import { WritePipeline } from './pipeline.ts';
+import { WritePipeline, type WritePipelineHooks } from './pipeline.ts';
 import { planSteps, type StepBatch } from './plan-steps.ts';
 import type { WritePlanStep } from './plan.ts';
 import type { PlannedDifferences } from './planned-differences.ts';
@@ -107,7 +108,7 @@ async function applySteps(
   planning: StepPlannerOptions,
   options: ExecuteWritePlanOptions,
 ): Promise<void> {
-  const { target, strategy, from, counters, selection, isMoveSource } = options;
+  const { target, strategy, from, isMoveSource } = options;
   const { before, tools } = run.deps;
   const { path: root } = target;
   const endpoint = run.endpoint(target);
@@ -126,14 +127,7 @@ async function applySteps(
   const pipeline = new WritePipeline(endpoint, hooks, batcher);
 
   try {
-    const plan = planner.order(steps);
-    const atomicDeps = { run, endpoint, hooks, root, isStrict: selection?.isStrict === true };
-    if (selection?.atomic === true) await writeAtomically(atomicDeps, plan, selection);
-    else if (options.isTransaction === true)
-      await writePlanAtomically(atomicDeps, plan, (writes) =>
-        pushAll(run, pipeline, writes, counters).then(() => pipeline.drain()),
-      );
-    else await writeInBatches(run, pipeline, plan, options, created);
+    await sendSteps({ run, endpoint, hooks, pipeline, created }, planner.order(steps), options);
     await pipeline.drain();
     unmade?.discardUnmade(planner.stopped === null);
   } catch (error) {
@@ -164,6 +158,31 @@ async function refreshCheckpoint(
 
   const look = createNodeRereader(run, target, { ...strategy, acl: true });
   return saveParentsWithNewAcls({ run, root: target.path, session, store, look }, from);
+}
+
+interface StepSender {
+  readonly run: TransferJobRun;
+  readonly endpoint: TransferEnsembleConnection;
+  readonly hooks: WritePipelineHooks;
+  readonly pipeline: WritePipeline;
+  readonly created: CreatedZnodeJournalWriter | null;
+}
+
+/** Sends a review's transaction, a plan's transaction, which may fall back to steps, or a stream of steps. */
+async function sendSteps(
+  { run, endpoint, hooks, pipeline, created }: StepSender,
+  plan: AsyncIterable<readonly WritePlanStep[]>,
+  options: ExecuteWritePlanOptions,
+): Promise<void> {
+  const { target, counters, selection, isTransaction } = options;
+  const atomicDeps = { run, endpoint, hooks, root: target.path, isStrict: selection?.isStrict === true };
+
+  if (selection?.atomic === true) await writeAtomically(atomicDeps, plan, selection);
+  else if (isTransaction === true)
+    await writePlanAtomically(atomicDeps, plan, (writes) =>
+      pushAll(run, pipeline, writes, counters).then(() => pipeline.drain()),
+    );
+  else await writeInBatches(run, pipeline, plan, options, created);
 }
 
 async function writeInBatches(

@@ -35,7 +35,8 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
     },
     onFinalOutcome(step, outcome, maybeApplied) {
       trackTemporaryAcl(deps.temporary, step, outcome, maybeApplied);
-      updateJournal(deps, step, outcome, maybeApplied);
+      journalCreate(deps, step, outcome, maybeApplied);
+      journalChange(deps, step, outcome, maybeApplied);
       const isCreated = outcome.kind === 'done' && (outcome.created !== undefined || maybeApplied);
       if (step.imaged === null && !step.second && !isCreated) deps.counters?.markNotCreated(step.path);
       if (step.act.kind === 'create' && outcome.kind === 'done' && outcome.created !== undefined)
@@ -91,23 +92,31 @@ function isLockedOut(outcome: JobWriteOutcome): boolean {
   return outcome.kind === 'refused' && (outcome.reason === 'unreadable' || outcome.reason === 'NoAuth');
 }
 
-function updateJournal(
+function journalCreate(
   { run, created }: WritePipelineHookDeps,
-  step: WriteStep,
+  { path, act }: WriteStep,
   outcome: JobWriteOutcome,
   maybeApplied: boolean,
 ): void {
-  const { path, act } = step;
+  if (act.kind !== 'create') return;
+
   const { before, tools } = run.deps;
-  const isUncertain = maybeApplied || outcome.kind === 'ends';
-  if (act.kind === 'change' && (outcome.kind === 'done' || isUncertain) && !step.second) before?.confirm?.(path);
-  if (act.kind === 'create') {
-    const stat = outcome.kind === 'done' ? (outcome.created ?? null) : null;
-    if (stat !== null || isUncertain) before?.confirm?.(path, stat);
-    if (stat !== null || maybeApplied) created?.add(createNewZnodeJournalEntry(tools, path, act.want, stat));
-  } else if (act.kind === 'change' && act.data !== null && outcome.kind === 'refused' && !maybeApplied) {
-    before?.discard?.(path, 'setData');
-  }
+  const stat = outcome.kind === 'done' ? (outcome.created ?? null) : null;
+  if (stat !== null || maybeApplied || outcome.kind === 'ends') before?.confirm?.(path, stat);
+  if (stat !== null || maybeApplied) created?.add(createNewZnodeJournalEntry(tools, path, act.want, stat));
+}
+
+function journalChange(
+  { run }: WritePipelineHookDeps,
+  { path, act, second }: WriteStep,
+  outcome: JobWriteOutcome,
+  maybeApplied: boolean,
+): void {
+  if (act.kind !== 'change') return;
+
+  const { before } = run.deps;
+  if ((outcome.kind === 'done' || outcome.kind === 'ends' || maybeApplied) && !second) before?.confirm?.(path);
+  if (act.data !== null && outcome.kind === 'refused' && !maybeApplied) before?.discard?.(path, 'setData');
 }
 
 /**
