@@ -11,6 +11,10 @@ import type { ZnodeRecordOrSkippedEntry } from './source.ts';
 /** Tests a path that is relative to the job's root. It must also accept the descendants of each accepted path. */
 export type ExclusionMatcher = (relative: string) => boolean;
 
+/** A character that a shell interprets inside double quotes becomes a wildcard. */
+export const escapeGlob = (path: string): string =>
+  path.replace(/[[\]{}*?]|(["$`!\\])/g, (character, isSpecial) => (isSpecial ? '?' : `\\${character}`));
+
 function compilePattern(pattern: string, ignoreCase = false): TextPattern | null {
   // The descendants of a match are excluded anyway, and a final `**` would also match its parent's trailing slash.
   const glob = decodeUnicodeEscapesInGlob(pattern).replace(/\/+$/, '').replace(/\*\*$/, '*');

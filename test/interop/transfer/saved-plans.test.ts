@@ -84,18 +84,21 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'saved plans', () => {
   useScriptServer();
 
   test('the guide takes a release from git to production and back, and the application can always read it', async () => {
-    await create({ shop: '', 'shop/application.yml': yaml(10, 'prod-s3cr3t'), 'shop/old.txt': 'old\n' }, SHOP_ACL);
+    const unchanged = { shop: '', 'shop/flag': 'on', 'shop/region': 'eu' };
+    await create({ ...unchanged, 'shop/application.yml': yaml(10, 'prod-s3cr3t'), 'shop/old.txt': 'old\n' }, SHOP_ACL);
     const before = await readValues();
     const repository = join(world.home, 'repository');
     const edit = (name: string, text: string): void => writeFileSync(join(repository, 'config', name), text);
     mkdirSync(join(repository, 'config'), { recursive: true });
     edit('application.yml', yaml(10, 'CHANGE-ME'));
     edit('old.txt', 'old\n');
+    edit('flag', 'on');
+    edit('region', 'eu');
     await runShell('git init -q; git add .; git commit -qm First', repository);
 
     const added = { 'mail.properties': 'host=smtp\nmail.password=mail-s3cr3t\n', 'motd.txt': 'one \n\ntwo\n' };
     const released = {
-      shop: '',
+      ...unchanged,
       'shop/application.yml': yaml(20, 'prod-s3cr3t'),
       'shop/mail.properties': added['mail.properties'],
       'shop/motd.txt': added['motd.txt'],
@@ -322,6 +325,35 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'saved plans', () => {
     expect(await readValues()).toEqual(deployed);
     expect(await runShell(`cd windows; ${command} --plan ../release.plan`, world.home)).toMatchObject({ code: 0 });
     expect(await readValues()).toEqual(deployed);
+  });
+
+  test('a plan inside the imported folder leaves itself out, and its command shows no password', async () => {
+    await create({ shop: '' }, PRIVATE);
+    const file = join(world.home, 'config/release[1].plan');
+    const command = [...checkOut({ flag: 'on' }), '--acl', 'auth:deploy:hunter2:cdrwa'];
+
+    for (const value of ['on', 'off']) {
+      writeFileSync(join(world.home, 'config/flag'), value);
+      const { err } = await expectExit(0, [...command, ...MIRROR, '--save-plan', file]);
+      expect(err).not.toMatch(/hunter2|matches no/);
+      await expectExit(0, [...command, '--plan', file]);
+      expect(await readValues()).toEqual({ shop: '', 'shop/flag': value });
+    }
+  });
+
+  test('a plan from a checkout with LF applies in one with CRLF', async () => {
+    await create({ shop: '' });
+    checkOut({ 'new.txt': 'one\ntwo\n' });
+    const command = `zooscope import config ${at('/shop').join(' ')}`;
+    const applied = await runShell(
+      `mkdir linux; mv config linux; cd linux; git init -q; git add .; git commit -qm First
+      ${command} --save-plan ../release.plan
+      git clone -q -c core.autocrlf=true . ../windows; cd ../windows; grep -q $'\\r' config/new.txt
+      ${command} --plan ../release.plan`,
+      world.home,
+    );
+    expect(applied, applied.err).toMatchObject({ code: 0 });
+    expect(await readValues()).toEqual({ shop: '', 'shop/new.txt': 'one\ntwo\n' });
   });
 
   test('a path with a secret is not listed, and the suggested pattern leaves it out', async () => {

@@ -90,6 +90,13 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a small change', () => {
       expect(await listImports()).toEqual([]);
     });
 
+    test('undoes new znodes that would exceed it only together', async () => {
+      await run(['sh', world.address, '-c', `setquota -N 4 ${world.root}`]);
+
+      const result = await runJson(importFiles(numbered(6, 'x')));
+      expect([result.code, result.error, await readValues()]).toEqual([2, 'NothingWritten', {}]);
+    });
+
     test('restores values that fit only one at a time, also without an archive', async () => {
       await create(numbered(20, 'old'));
       await run(['sh', world.address, '-c', `setquota -B 200 ${world.root}`]);

@@ -2,17 +2,13 @@
 
 import { configFileMessages } from '../../messages/config-file.ts';
 import { getRelativeParent } from '../../model/relative-path.ts';
-import type { JobExclusions } from '../exclusions.ts';
+import { escapeGlob, type JobExclusions } from '../exclusions.ts';
 import { createBadExportError } from '../format/layout.ts';
 import type { NodeRecord } from '../record.ts';
 import { toPropertyName } from './keys.ts';
 import { findEnclosingList } from './lists.ts';
 
 const MAX_PATTERNS = 20;
-
-/** A character that a shell interprets inside double quotes becomes a wildcard. */
-const escapeGlob = (path: string): string =>
-  path.replace(/[[\]{}*?]|(["$`!\\])/g, (character, isSpecial) => (isSpecial ? '?' : `\\${character}`));
 
 function suggestPattern(path: string, lists: ReadonlySet<string>): string {
   // Spring cannot bind a list with a gap, so the pattern covers the whole list.

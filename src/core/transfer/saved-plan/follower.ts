@@ -53,12 +53,15 @@ export class PlanFollower {
   createStage(context: RuleContext): ValueStage {
     const isSecretPath = this.#isSecretPath;
     const find = (relative: string) => this.find(context, relative);
+    // A plan of rc.10 has no zxid, and shows the line endings of its own checkout.
+    const showsCommittedText = this.#targetZxid !== null;
 
     return function* (read) {
       const planned = find(read.path);
       if (planned === undefined) return;
 
-      const change = planned.lineEndings === 'lf' ? withCommittedLineEndings(read) : read;
+      const isCommitted = planned.lineEndings === 'lf' || (showsCommittedText && !planned.onlyListedSettings);
+      const change = isCommitted ? withCommittedLineEndings(read) : read;
       const { a: target } = change;
       const selected = yield* selectPlannedParts(planned, change, context.copiesAcls, isSecretPath);
       if (!context.run.options.dryRun || target === null || formatVersion(target) === planned.targetVersion)

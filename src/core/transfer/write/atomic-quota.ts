@@ -17,6 +17,8 @@ import type { WriteStep } from './plan.ts';
 import { revertWrite, type Reversal } from './revert-write.ts';
 
 const MAX_NAMED_PATHS = 10;
+/** A larger job would take too many round trips. Its creates may then exceed the quota together. */
+const MAX_WRITES_WITH_SERIAL_CREATES = 200;
 
 interface MadeWrite {
   readonly step: WriteStep;
@@ -55,6 +57,7 @@ class QuotaAttempt {
     const { run, endpoint } = this.#deps;
     await this.#readReplacedValues(writes);
 
+    const waitsForCreates = writes.length <= MAX_WRITES_WITH_SERIAL_CREATES;
     const pipeline = new WritePipeline(endpoint, this.#createHooks(), new CreateBatcher(endpoint));
     try {
       for (const step of writes) {
@@ -63,7 +66,7 @@ class QuotaAttempt {
         if (!pipeline.tryPush(step)) await pipeline.push(step);
         // The server checks a write against the committed usage (ZooKeeperServer.checkQuota), so concurrent ones can
         // exceed the quota together. It would then refuse even to shrink those values again.
-        if (this.#grows(step)) await pipeline.drain();
+        if (this.#grows(step) || (waitsForCreates && step.act.kind === 'create')) await pipeline.drain();
       }
       await pipeline.drain();
     } catch (error) {

@@ -124,6 +124,8 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
 
 async function readPlan(command: TransferCommand): Promise<TransferCommand> {
   const { task } = command;
+  if ('savePlan' in task && task.savePlan !== undefined)
+    return { ...command, task: (await import('./saved-plans.ts')).excludeEarlierPlan(task, task.savePlan) };
   if (!('plan' in task) || task.plan === undefined) return command;
   return { ...command, ...(await (await import('./saved-plans.ts')).addSavedPlan(task, task.plan)) };
 }

@@ -1,6 +1,8 @@
 /** Implements `--save-plan` and `--plan`. It has the parsers, so it loads on demand. */
 
+import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { isAbsolute, join, relative, sep } from 'node:path';
 import { formatPlanFile, isPlanText, listIgnoredFields, parsePlanFile } from '#app/jobs/service/plan-file.ts';
 import { quoteFileArgument } from '#app/shared/cli/shell-quoting.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
@@ -10,6 +12,7 @@ import { UsageError } from '#core/model/errors.ts';
 import { HAZARDS } from '#core/model/hazards.ts';
 import { formatIgnoredField } from '#core/model/ignored-fields.ts';
 import type { JobResult } from '#core/transfer/api.ts';
+import { escapeGlob } from '#core/transfer/exclusions.ts';
 import { createPlanTooLargeError, MAX_PLAN_LENGTH } from '#core/transfer/saved-plan/plan.ts';
 import { PlanRecorder } from '#core/transfer/saved-plan/recorder.ts';
 import { toFileError } from '#platform/files/file-error.ts';
@@ -60,34 +63,49 @@ async function assertReplaceable(file: string): Promise<void> {
   throw new UsageError('FileExists', `${file} exists, and is not a plan. Choose another name`);
 }
 
+/** A plan that is saved inside the imported folder must not be imported itself. */
+function excludeOwnPlan(task: MirrorTask, file: string): MirrorTask {
+  if (task.from.kind !== 'file') return task;
+
+  const names = relative(join(task.from.file, task.from.part), file).split(sep);
+  if (names[0] === '..' || names[0] === '' || isAbsolute(names.join(sep))) return task;
+  return { ...task, exclude: [...new Set([...(task.exclude ?? []), `/${escapeGlob(names.join('/'))}`])] };
+}
+
+/** Prepares the dry run of `--save-plan`. Before the first plan exists, its exclusion would match nothing. */
+export const excludeEarlierPlan = (task: MirrorTask, file: string): MirrorTask =>
+  existsSync(file) ? excludeOwnPlan(task, file) : task;
+
+const ACL_WITH_SECRET = /digest:|auth:[^:]/;
+
 interface SavingContext {
   readonly command: TransferCommand;
   readonly dataDirectory: string;
   readonly stderr: (text: string) => void;
 }
 
-/** Logs are read by more people than a login is, so the hashes of `--acl` are not printed. */
+/** Logs are read by more people than a login is, so an `--acl` with a hash or a password is not printed. */
 function describeApplyingCommand(
   { argumentsForApplying = [] }: TransferCommand,
   file: string,
   result: JobResult,
 ): string {
   const [verb = '', ...words] = argumentsForApplying;
-  const isHashedAcl = (word: string, at: number): boolean => words[at - 1] === '--acl' && word.includes('digest:');
+  const isSecretAcl = (word: string, at: number): boolean => words[at - 1] === '--acl' && ACL_WITH_SECRET.test(word);
   const quote = (word: string): string => (/^[\w.:,/@-]+$/.test(word) ? word : quoteFileArgument(word));
-  const given = words.map((word, at) => (isHashedAcl(word, at) ? 'ACL' : quote(word)));
+  const given = words.map((word, at) => (isSecretAcl(word, at) ? 'ACL' : quote(word)));
 
   const accepting = new Set(result.hazards?.flatMap(({ kind }) => HAZARDS[kind].option ?? []));
   const added = [...accepting, '--plan', quote(file)];
   const end = given.includes('--') ? given.indexOf('--') : given.length;
-  const intro = words.some(isHashedAcl) ? 'To apply it, run this with the same ACL' : 'To apply it, run';
+  const intro = words.some(isSecretAcl) ? 'To apply it, run this with the same ACL' : 'To apply it, run';
   return `${intro}:\n  zooscope ${[verb, ...given.toSpliced(end, 0, ...added)].join(' ')}`;
 }
 
 /** Runs the dry run of `--save-plan`. A plan that lacks a needed write is not saved, because it would apply the rest. */
 export async function savePlan<Outcome extends { readonly result: JobResult | null }>(
   file: string,
-  { policy, removeExtra, exclude, ignoredFields }: MirrorTask,
+  task: MirrorTask,
   { command, dataDirectory, stderr }: SavingContext,
   runDryRun: (recorder: PlanRecorder) => Promise<Outcome>,
 ): Promise<Outcome> {
@@ -101,6 +119,7 @@ export async function savePlan<Outcome extends { readonly result: JobResult | nu
     return outcome;
   }
 
+  const { policy, removeExtra, exclude, ignoredFields } = excludeOwnPlan(task, file);
   const options = { policy, removeExtra, exclude, ignoredFields: ignoredFields?.map(formatIgnoredField) };
   const plan = recorder.toPlan(options, result);
   await saveFileSafely(file, encodeUtf8(formatPlanFile(plan))).catch((error: unknown) => {

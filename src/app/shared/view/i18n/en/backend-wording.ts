@@ -4,6 +4,7 @@ import { registerWindowWording } from '../backend-messages.ts';
 import type { configFileMessages } from '#core/messages/config-file.ts';
 import type { exportFileMessages } from '#core/messages/export-file.ts';
 import type { jobMessages } from '#core/messages/jobs.ts';
+import type { planMessages } from '#core/messages/plans.ts';
 
 registerWindowWording<typeof exportFileMessages>('exportFile', {
   unfinishedArchive:
@@ -18,6 +19,12 @@ registerWindowWording<typeof configFileMessages>('configFile', {
   severalDocuments: 'the file has {n} documents: {list}. Choose one',
   excludeKeys:
     '{problem}. To leave out the {n} {n|key|keys} that cannot be stored, enter each of these without quotes under Advanced, Exclude: {patterns}',
+});
+
+registerWindowWording<typeof planMessages>('plan', {
+  secretInPath:
+    "no plan was saved, because it would show the secret in a znode's name: {paths}. Uncheck those rows, and save it again",
+  needsAclOption: 'Choose the ACL of new znodes as when the plan was saved.',
 });
 
 registerWindowWording<typeof jobMessages>('job', {

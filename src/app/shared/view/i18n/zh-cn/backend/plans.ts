@@ -8,7 +8,7 @@ export const plan: BackendTranslations<typeof planMessages> = {
     notPlan: '{file} 不是 Zooscope 保存的计划',
     truncated: '{file} 不完整，缺少最后一行。请重新保存计划',
     tooLarge: '一个计划最多包含 {znodes} 个节点和 {size} 的文本。请将变更拆分为多个计划',
-    secretInPath: '未保存计划，因为它会显示节点名称中的机密：{paths}。请排除这些节点，例如使用 --exclude {pattern}',
+    secretInPath: '未保存计划，因为它会显示节点名称中的机密：{paths}。请取消勾选这些行，然后重新保存',
     notOpen: '{file} 已不再处于打开状态。请重新打开该计划',
     duplicate: '{path} 出现了两次',
 
@@ -30,7 +30,7 @@ export const plan: BackendTranslations<typeof planMessages> = {
     otherSettings: '{keys} 的变更与计划不一致',
     otherValue: '值的变更与计划不一致',
     otherAcl: '计划中的 ACL 是 {planned}，但任务将写入 {now}。',
-    needsAclOption: '请按保存计划时的方式选择新节点的 ACL，例如使用相同的 --acl。',
+    needsAclOption: '请按保存计划时的方式选择新节点的 ACL。',
     needsAdmin: '其摘要哈希被隐藏，请添加对来源具有 ADMIN 权限的凭据。',
     otherMode: '计划中的类型是 {planned}，但任务将创建为 {now}',
     unchangedAcl: '（不变）',
