@@ -170,7 +170,7 @@ export const hazardAdvice = defineMessages('hazardAdvice', {
   widensAccess: "Use --inherit-acl to keep the target's ACLs, or --accept-acl to write those of the source.",
   opensParent: "Use --inherit-acl to give new znodes their parent's ACL, or --accept-acl to open them.",
   addsReader:
-    'First create each one with "zooscope create --acl" and the ACL that it should have, or use --accept-acl.',
+    'First create each one with "zooscope create --acl", with its value and the ACL that it should have, or use --accept-acl.',
   publishesValue: 'Omit --inherit-acl and --acl to copy their ACLs, or add --accept-acl to publish them.',
   substituteAcl: 'Add credentials with ADMIN permission, or use --accept-acl to accept the substitute.',
   widerThanParent: "Use --inherit-acl to give new znodes their parent's ACL.",

@@ -19,7 +19,8 @@ export const planMessages = defineMessages('plan', {
   needsLiveSource: 'the plan copies from an ensemble ({planned}), and not from a file',
   needsFileSource: 'the plan imports a file or folder ({planned}), and does not copy from an ensemble',
 
-  differs: 'the job is no longer what the plan shows, so nothing was written. Save a new plan, and have it reviewed:',
+  differs:
+    'the source or the target no longer matches the plan, so nothing was written. Save a new plan, and have it reviewed:',
   cannotApply: 'the plan cannot be applied with these options and this login, so nothing was written:',
   targetChanged: 'it has changed since the plan was saved (then: {planned}; now: {now})',
   sourceChanged: 'its source has changed since the plan was saved (then: {planned}; now: {now})',

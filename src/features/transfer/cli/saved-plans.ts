@@ -98,7 +98,8 @@ function describeApplyingCommand(
   const accepting = new Set(result.hazards?.flatMap(({ kind }) => HAZARDS[kind].option ?? []));
   const added = [...accepting, '--plan', quote(file)];
   const end = given.includes('--') ? given.indexOf('--') : given.length;
-  const intro = words.some(isSecretAcl) ? 'To apply it, run this with the same ACL' : 'To apply it, run';
+  const purpose = accepting.size > 0 ? 'Fix the problems and save it again. To accept them instead' : 'To apply it';
+  const intro = `${purpose}, run${words.some(isSecretAcl) ? ' this with your value in place of ACL' : ''}`;
   return `${intro}:\n  zooscope ${[verb, ...given.toSpliced(end, 0, ...added)].join(' ')}`;
 }
 

@@ -70,7 +70,7 @@ const ACTION_LABELS = { create: 'create', change: 'update', remove: 'delete' } a
 const DIFFERENCE_LABELS = { data: 'data', acl: 'acl', kind: 'create mode', counter: 'sequence counter' } as const;
 
 const STEPWISE_REASONS: Readonly<Record<Exclude<Atomicity, 'atomic'>, string>> = {
-  unplanned: 'a job into an empty target has no plan',
+  unplanned: 'the target was empty',
   resumed: 'the job was resumed',
   incomplete: 'some znodes cannot be written',
   move: 'it is a move',

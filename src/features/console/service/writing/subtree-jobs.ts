@@ -133,7 +133,7 @@ export async function runConsoleJob(
     counters,
     warn(isMove = false) {
       for (const { key, paths } of cautions.map(getJobWarningMessageParams)) call.note(`caution.${key}`, { paths });
-      const [behind] = counters?.behind.examples ?? [];
+      const [behind] = counters === undefined ? [] : splitLowerCounters(counters).lost.examples;
       if (isMove) printMoveCounters(call, counters);
       else if (behind !== undefined) call.note('caution.sequence', { paths: escapeForDisplay(behind.path) });
       const problem = describeWriteHeap(serverHeapBytes);

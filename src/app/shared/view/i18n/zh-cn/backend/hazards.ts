@@ -147,7 +147,7 @@ export const hazardNextStep: BackendTranslations<typeof hazardAdvice> = {
   area: 'hazardAdvice',
   messages: {
     widensAccess: '请使用 --inherit-acl 保留目标的 ACL，或使用 --accept-acl 写入来源的 ACL。',
-    addsReader: '请先用“zooscope create --acl”以应有的 ACL 创建这些节点，或使用 --accept-acl。',
+    addsReader: '请先用“zooscope create --acl”以应有的值和 ACL 创建这些节点，或使用 --accept-acl。',
     opensParent: '请使用 --inherit-acl 让新节点继承父节点的 ACL，或使用 --accept-acl 开放这些节点。',
     publishesValue: '请去掉 --inherit-acl 和 --acl 以复制其 ACL，或加上 --accept-acl 公开这些节点。',
     substituteAcl: '请添加具有 ADMIN 权限的凭据，或使用 --accept-acl 接受替代 ACL。',

@@ -19,7 +19,7 @@ export const plan: BackendTranslations<typeof planMessages> = {
     needsLiveSource: '该计划从集群（{planned}）复制，而不是从文件导入',
     needsFileSource: '该计划导入文件或文件夹（{planned}），而不是从集群复制',
 
-    differs: '任务已与计划不一致，因此未写入任何内容。请保存新的计划并重新审阅：',
+    differs: '来源或目标已与计划不一致，因此未写入任何内容。请保存新的计划并重新审阅：',
     cannotApply: '使用当前的选项和登录身份无法应用该计划，因此未写入任何内容：',
     targetChanged: '保存计划之后已发生变化（当时：{planned}；现在：{now}）',
     sourceChanged: '其来源在保存计划之后已发生变化（当时：{planned}；现在：{now}）',
