@@ -170,6 +170,8 @@ export class UndoPredictor {
     }
 
     outcome = keepZnode(input, planned, this.#earlier) ?? outcome;
+    if (outcome.action === 'remove') outcome = { ...outcome, dataLength: current?.image.stat.dataLength ?? 0 };
+
     const final = input.temporaryAcls.noteRepair(entry, outcome);
     const needsTemporaryAcl = input.temporaryAcls.find(entry) !== null || final !== outcome;
     const step = { planned, entry, current: current?.image ?? null, outcome: final, needsTemporaryAcl };

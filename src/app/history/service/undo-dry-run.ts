@@ -102,9 +102,8 @@ class UndoDryRun extends UndoRun<UndoDryRunRequest> {
 
   async #report(steps: readonly UndoStep[], denied: ReadonlySet<UndoStep>): Promise<void> {
     for (const step of steps) {
-      const { entry, current } = step;
-      let outcome = denied.has(step) ? createDeniedOutcome(entry) : step.outcome;
-      if (outcome.action === 'remove') outcome = { ...outcome, dataLength: current?.stat.dataLength ?? 0 };
+      const { entry } = step;
+      const outcome = denied.has(step) ? createDeniedOutcome(entry) : step.outcome;
       if (!isUncounted(entry, outcome)) this.reportEntry(entry, { ...outcome, ...(await this.#describe(step)) });
     }
   }
