@@ -53,7 +53,8 @@ export const hazardMessages = defineMessages('hazard', {
   backupGaps:
     'The backup may lack children of {n} {n|znode|znodes}, so it cannot tell which znodes are extra: {paths}.',
   incompleteBackup: 'A restore replaces all data of the servers, so it loses whatever the backup of {paths} lacks.',
-  sourceChanged: 'The source keeps changing while it is read, as at {paths}, so the copy may miss or repeat znodes.',
+  sourceChanged:
+    'The source keeps changing while it is read, mostly at {paths}, so the copy may miss or repeat znodes.',
   pathNotKept:
     'The file does not tell dots from slashes for {n} {n|znode|znodes}: {paths}. If such a znode is missing, an import creates its key at another path.',
   quotedAsText:
@@ -194,7 +195,7 @@ export const hazardAdvice = defineMessages('hazardAdvice', {
   backupGaps: 'Copy a subtree that the backup has completely, or use --keep-going to keep the znodes that it may lack.',
   incompleteBackup: 'To restore it anyway, use --accept-incomplete.',
   sourceChanged:
-    'Leave the busy branch out with --exclude, copy when the source is quiet, or accept such a copy with --no-consistent.',
+    'Leave that branch out with --exclude, copy when the source is quiet, or accept such a copy with --no-consistent.',
   bypassesFormat: 'Exclude those znodes and write them with "set --format", or use --accept-plain-text.',
   formatsUnknown: 'Run "zooscope formats list" to see why.',
   emptyInput: 'Check the program that writes it, or use --accept-empty.',

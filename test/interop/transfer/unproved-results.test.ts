@@ -14,6 +14,7 @@ import {
   create,
   FOREIGN,
   importFiles,
+  MIRROR,
   numbered,
   PRIVATE,
   run,
@@ -205,14 +206,18 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
       await expectEveryJobOnce();
     });
 
-    test('of a large source into an empty target finishes while transactions move jobs, and exits with 1', async () => {
+    test('of a large source into an empty target exits with 1 while jobs move, and a second copy corrects it', async () => {
       await enlargeSource();
       const address = await openDistantLink();
-      const { code, out, err } = await whileJobsMove(() => copyFrom(address, '--json'));
+      await whileJobsMove(async () => {
+        const { code, out, err } = await copyFrom(address, '--json');
+        expect([code, err]).toEqual([1, expect.stringContaining('again with --policy overwrite --remove-extra')]);
+        expect(out).toContain('"mayMixStates":true');
 
-      expect([code, err]).toEqual([1, expect.stringContaining('--no-consistent')]);
-      expect(out).toContain('"mayMixStates":true');
-      expect((await listTarget()).toSorted()).toEqual(['done', 'quiet', 'todo']);
+        const corrected = await copyFrom(address, ...MIRROR);
+        expect(corrected.code, corrected.err).toBe(0);
+      });
+      await expectEveryJobOnce();
     });
 
     test('by a saved plan does not depend on the znodes that the plan does not list', async () => {

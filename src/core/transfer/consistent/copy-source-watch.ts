@@ -141,7 +141,11 @@ export class CopySourceWatch {
     // An application that keeps writing one value would otherwise prevent every copy.
     const { changes, problem } = this.#watch;
     if (problem === null && changes.hasOneChangedValue) return null;
-    return { kind: 'sourceChanged', count: 1, paths: [toAbsolutePath(this.#from.path, changes.changedPath ?? '')] };
+    return {
+      kind: 'sourceChanged',
+      count: 1,
+      paths: [toAbsolutePath(this.#from.path, changes.busiestBranch.path ?? '')],
+    };
   }
 
   async *#observeWalk(batches: Batches): Batches {

@@ -9,6 +9,7 @@
 
 import { compareInTraversalOrder } from '../../model/relative-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { BusiestBranch } from './busiest-branch.ts';
 
 export type ZnodeChange = 'created' | 'deleted' | 'changed';
 
@@ -27,6 +28,7 @@ export class WalkChanges {
   startZxid: bigint | null = null;
   /** The first included znode that is proved to have changed, or null. */
   changedPath: string | null = null;
+  readonly busiestBranch = new BusiestBranch();
   /** Whether there was any other change than new values of that znode, apart from ephemeral znodes. */
   #hasOtherChange = false;
   /** Whether the walk has read a znode that was created or modified after its start. */
@@ -110,6 +112,7 @@ export class WalkChanges {
 
   #markChanged(path: string, change: ZnodeChange): void {
     this.changedPath ??= path;
+    this.busiestBranch.add(path);
     this.#hasLateDeletion ||= change === 'deleted';
     this.#hasOtherChange ||= change !== 'changed' || path !== this.changedPath;
   }

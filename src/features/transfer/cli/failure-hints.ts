@@ -107,10 +107,16 @@ export function describeUnprovedResult(task: TransferOperationAndOperands, resul
     ];
   }
 
-  if (result.mayMixStates)
+  if (result.mayMixStates) {
+    // Only a target that was empty has no znodes of its own to lose.
+    const advice =
+      result.atomicity === 'unplanned'
+        ? 'Correct them by copying again with --policy overwrite --remove-extra'
+        : 'Copy it again';
     return [
-      'the source changed while it was read, so znodes in the target may be missing, repeated or outdated. Copy it again when it is quiet, import an export of it, or accept such a copy with --no-consistent',
+      `the source changed while it was read, so znodes in the target may be missing, repeated or outdated. ${advice}, leave the busy branch out with --exclude, or accept such a copy with --no-consistent`,
     ];
+  }
 
   const usesDefault = task.verb === 'diff' && task.strict === undefined;
   if (!usesDefault || !result.warnings?.some(({ kind }) => failsComparison(kind, undefined))) return [];
