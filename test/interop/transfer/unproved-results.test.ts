@@ -222,7 +222,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
 
     test('by a saved plan does not depend on the znodes that the plan does not list', async () => {
       await create({ url: 'db-7' });
-      const [address, plan] = [await openDistantLink(), join(world.home, 'release.plan')];
+      const address = await openDistantLink();
+      const plan = join(world.home, 'release.plan');
       expect((await copyFrom(address, '--save-plan', plan)).code).toBe(0);
       const { code, err } = await whileJobsMove(() => copyFrom(address, '--plan', plan));
 

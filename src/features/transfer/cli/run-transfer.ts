@@ -124,10 +124,8 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
 
 async function readPlan(command: TransferCommand): Promise<TransferCommand> {
   const { task } = command;
-  if ('savePlan' in task && task.savePlan !== undefined)
-    return { ...command, task: (await import('./saved-plans.ts')).excludeEarlierPlan(task, task.savePlan) };
-  if (!('plan' in task) || task.plan === undefined) return command;
-  return { ...command, ...(await (await import('./saved-plans.ts')).addSavedPlan(task, task.plan)) };
+  const usesPlan = (task.verb === 'import' || task.verb === 'copy') && (task.plan ?? task.savePlan) !== undefined;
+  return usesPlan ? { ...command, ...(await (await import('./saved-plans.ts')).preparePlanTask(task)) } : command;
 }
 
 function reportRefusal(error: UsageError, { command, reportError, stdout, stderr }: RunOptions): void {

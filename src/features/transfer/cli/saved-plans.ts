@@ -38,7 +38,7 @@ async function readPlanText(file: string): Promise<string> {
  *
  * @throws UsageError BadPlan, FileFailed, or BadOptions if the command states another policy.
  */
-export async function addSavedPlan(task: MirrorTask, { file, hasPolicy }: NonNullable<MirrorTask['plan']>) {
+async function addSavedPlan(task: MirrorTask, { file, hasPolicy }: NonNullable<MirrorTask['plan']>) {
   const plan = parsePlanFile(await readPlanText(file), file);
   if (hasPolicy && task.policy !== plan.policy)
     throw new UsageError('BadOptions', `the plan has the policy ${plan.policy}. Omit --policy, or save a new plan`);
@@ -72,9 +72,14 @@ function excludeOwnPlan(task: MirrorTask, file: string): MirrorTask {
   return { ...task, exclude: [...new Set([...(task.exclude ?? []), `/${escapeGlob(names.join('/'))}`])] };
 }
 
-/** Prepares the dry run of `--save-plan`. Before the first plan exists, its exclusion would match nothing. */
-export const excludeEarlierPlan = (task: MirrorTask, file: string): MirrorTask =>
-  existsSync(file) ? excludeOwnPlan(task, file) : task;
+/** Completes a task that applies or saves a plan. Throws like `addSavedPlan`. */
+export async function preparePlanTask(task: MirrorTask): Promise<Pick<TransferCommand, 'task' | 'savedPlan'>> {
+  const { plan, savePlan: file } = task;
+  if (plan !== undefined) return addSavedPlan(task, plan);
+
+  // Before the first plan exists, its exclusion would match nothing.
+  return { task: file !== undefined && existsSync(file) ? excludeOwnPlan(task, file) : task };
+}
 
 const ACL_WITH_SECRET = /digest:|auth:[^:]/;
 
