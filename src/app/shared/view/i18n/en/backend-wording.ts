@@ -23,7 +23,7 @@ registerWindowWording<typeof configFileMessages>('configFile', {
 
 registerWindowWording<typeof planMessages>('plan', {
   secretInPath:
-    "no plan was saved, because it would show the secret in a znode's name: {paths}. Uncheck those rows, and save it again",
+    "no plan was saved, because it would show the secret in a znode's name: {paths}. Uncheck the rows that match {pattern}, and save it again",
   needsAclOption: 'Choose the ACL of new znodes as when the plan was saved.',
 });
 

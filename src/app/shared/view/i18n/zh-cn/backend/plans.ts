@@ -8,7 +8,7 @@ export const plan: BackendTranslations<typeof planMessages> = {
     notPlan: '{file} 不是 Zooscope 保存的计划',
     truncated: '{file} 不完整，缺少最后一行。请重新保存计划',
     tooLarge: '一个计划最多包含 {znodes} 个节点和 {size} 的文本。请将变更拆分为多个计划',
-    secretInPath: '未保存计划，因为它会显示节点名称中的机密：{paths}。请取消勾选这些行，然后重新保存',
+    secretInPath: '未保存计划，因为它会显示节点名称中的机密：{paths}。请取消勾选与 {pattern} 匹配的行，然后重新保存',
     notOpen: '{file} 已不再处于打开状态。请重新打开该计划',
     duplicate: '{path} 出现了两次',
 
