@@ -53,6 +53,8 @@ export const hazardMessages = defineMessages('hazard', {
   backupGaps:
     'The backup may lack children of {n} {n|znode|znodes}, so it cannot tell which znodes are extra: {paths}.',
   incompleteBackup: 'A restore replaces all data of the servers, so it loses whatever the backup of {paths} lacks.',
+  nestsExport:
+    'The file is an export of an ancestor of {paths}, so that whole tree would be written below this path, with a second copy of the target inside it.',
   sourceChanged: 'The source keeps changing while it is read, as at {paths}, so the copy may miss or repeat znodes.',
   pathNotKept:
     'The file does not tell dots from slashes for {n} {n|znode|znodes}: {paths}. If such a znode is missing, an import creates its key at another path.',
@@ -133,6 +135,7 @@ export const hazardLabels = defineMessages('hazardLabel', {
   lacksUnreadable: 'the source lacks unreadable znodes',
   backupGaps: 'the backup may lack children',
   incompleteBackup: 'incomplete backup',
+  nestsExport: 'nests the export in its own subtree',
   sourceChanged: 'changed while it was read',
   pathNotKept: 'path not kept',
   quotedAsText: 'quoted as text',
@@ -193,6 +196,7 @@ export const hazardAdvice = defineMessages('hazardAdvice', {
     'Give the target its own value first, narrow --ignore-field to the znodes that it is meant for, or use --accept-ignored-fields.',
   backupGaps: 'Copy a subtree that the backup has completely, or use --keep-going to keep the znodes that it may lack.',
   incompleteBackup: 'To restore it anyway, use --accept-incomplete.',
+  nestsExport: 'Use --subpath {subpath} to import only that subtree, or --subpath / to import the whole file there.',
   sourceChanged:
     'Leave the busy branch out with --exclude, copy when the source is quiet, or accept such a copy with --no-consistent.',
   bypassesFormat: 'Exclude those znodes and write them with "set --format", or use --accept-plain-text.',

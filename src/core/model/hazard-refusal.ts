@@ -27,8 +27,9 @@ export function describeHazard(finding: HazardFinding): KeyedMessage {
 
 /** Like `describeHazard`, but adds the options of the commands and the console that decide about the hazard. */
 export function describeHazardWithAdvice(finding: HazardFinding): KeyedMessage {
-  const adviceByKind: Partial<Record<HazardKind, () => KeyedMessage>> = hazardAdvice;
-  const advice = adviceByKind[finding.kind]?.();
+  const adviceByKind: Partial<Record<HazardKind, (params: { subpath: string }) => KeyedMessage>> = hazardAdvice;
+  const { kind, subpath } = finding;
+  const advice = adviceByKind[kind]?.({ subpath: escapeForDisplay(subpath ?? '') });
   const problem = describeHazard(finding);
   return advice === undefined ? problem : joinMessages('space', [problem, advice]);
 }

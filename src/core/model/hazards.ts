@@ -25,7 +25,13 @@ export type HazardOption = keyof typeof HAZARD_OPTIONS;
 
 /** The other options have a further effect, so each command declares them itself. */
 export type AcceptingOption =
-  HazardOption | '--yes' | '--no-skip-ignored' | '--save-large' | '--accept-empty' | '--accept-incomplete';
+  | HazardOption
+  | '--yes'
+  | '--no-skip-ignored'
+  | '--save-large'
+  | '--accept-empty'
+  | '--accept-incomplete'
+  | '--subpath';
 
 export interface HazardRule {
   /**
@@ -75,6 +81,7 @@ const RULES = {
   lacksUnreadable: INFORMS,
   backupGaps: { effect: 'stops', option: '--keep-going', code: 'BadOptions' },
   incompleteBackup: { effect: 'stops', option: '--accept-incomplete', code: 'BadOptions' },
+  nestsExport: { effect: 'stops', option: '--subpath', code: 'BadOptions' },
   sourceChanged: { effect: 'stops', option: '--no-consistent' },
   strayFile: { effect: 'stops', option: '--no-skip-ignored', needsSelection: true, passesDryRun: true },
   brokenSyntax: { effect: 'stops', option: '--no-check-syntax', needsSelection: true },
@@ -149,6 +156,8 @@ export interface HazardFinding {
   readonly total?: number;
   /** The size of the large values. */
   readonly bytes?: number;
+  /** The value of `--subpath` that selects the target's own subtree in an export. */
+  readonly subpath?: string;
 }
 
 export const listHazardOptions = (job: string): HazardOption[] =>

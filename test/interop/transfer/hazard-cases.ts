@@ -38,6 +38,7 @@ function createCheckout(files: Record<string, string>): string {
 /** These kinds need more than a prepared tree, and have tests of their own. */
 type SeparatelyTestedKind =
   | 'sourceChanged' // unproved-results.test.ts
+  | 'nestsExport' // export-subtree.test.ts
   | 'addsReader' // added-readers.test.ts
   | 'backupGaps' // backup/incomplete.test.ts
   | 'incompleteBackup' // backup/incomplete.test.ts

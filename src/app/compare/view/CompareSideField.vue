@@ -1,7 +1,7 @@
 <script setup lang="ts">
-/** Edits one side of a comparison: an open connection and a path on it. A file can only be replaced. */
+/** Edits one side of a comparison: an open connection and a path on it, or the subtree of an export. */
 import { ChevronDown } from '@lucide/vue';
-import { computed } from 'vue';
+import { computed, ref, watchEffect } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
@@ -11,7 +11,8 @@ import Badge from '../../shared/view/components/base/Badge.vue';
 import ConnectionBadge from '../../connections/view/ConnectionBadge.vue';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
 import type { MenuItem } from '../../shared/view/components/base/menu-item.ts';
-import { formatTransferSide } from '../../jobs/view/job-display.ts';
+import TextField from '../../shared/view/components/base/TextField.vue';
+import { formatTransferSide, getExportSubpath } from '../../jobs/view/job-display.ts';
 import NodePathField from '../../tree/view/path-field/NodePathField.vue';
 
 const { position, other } = defineProps<{ position: 'left' | 'right'; other: TransferSourceOrTarget }>();
@@ -24,9 +25,18 @@ const dialogs = useDialogsStore();
 const connection = computed(() =>
   side.value.kind === 'live' ? connections.byId.get(side.value.connectionId) : undefined,
 );
-const sourceName = computed(
-  () => connection.value?.name ?? t(side.value.kind === 'file' ? 'activity.file' : 'compare.closed'),
+/** The export whose subtree has a field. The field stays while the user edits the path down to `/`. */
+const fileWithSubtree = ref<string>();
+watchEffect(() => {
+  if (side.value.kind === 'file' && getExportSubpath(side.value) !== undefined) fileWithSubtree.value = side.value.file;
+});
+const subtreeSide = computed(() =>
+  side.value.kind === 'file' && side.value.file === fileWithSubtree.value ? side.value : undefined,
 );
+const sourceName = computed(() => {
+  if (subtreeSide.value !== undefined) return formatTransferSide(subtreeSide.value);
+  return connection.value?.name ?? t(side.value.kind === 'file' ? 'activity.file' : 'compare.closed');
+});
 const items = computed<MenuItem[]>(() => {
   const path = side.value.kind === 'live' ? side.value.path : other.kind === 'live' ? other.path : '/';
   const choices = connections.list.map(({ connectionId, name }) => ({
@@ -42,7 +52,7 @@ const items = computed<MenuItem[]>(() => {
 });
 
 function setPath(path: string): void {
-  if (side.value.kind === 'live') side.value = { ...side.value, path };
+  side.value = side.value.kind === 'live' ? { ...side.value, path } : { ...side.value, below: path.replace(/^\//, '') };
 }
 </script>
 
@@ -51,7 +61,9 @@ function setPath(path: string): void {
     <DropdownMenu :items="items">
       <button type="button" class="source" :aria-label="t(`compare.${position}Source`, { name: sourceName })">
         <ConnectionBadge v-if="connection" :connection-id="connection.connectionId" />
-        <Badge v-else>{{ sourceName }}</Badge>
+        <Badge v-else :title="subtreeSide?.file"
+          ><span class="name truncate">{{ sourceName }}</span></Badge
+        >
         <ChevronDown :size="14" aria-hidden="true" />
       </button>
     </DropdownMenu>
@@ -63,6 +75,16 @@ function setPath(path: string): void {
       :path="side.path"
       :label="t(`compare.${position}Path`)"
       @go="setPath"
+      @keydown.enter="emit('submit')"
+    />
+    <TextField
+      v-else-if="subtreeSide"
+      class="subtree"
+      mono
+      hide-label
+      :model-value="`/${subtreeSide.below}`"
+      :label="t(`compare.${position}Path`)"
+      @update:model-value="setPath"
       @keydown.enter="emit('submit')"
     />
     <span v-else class="fixed mono truncate selectable" :title="side.kind === 'file' ? side.file : undefined">{{
@@ -101,6 +123,15 @@ function setPath(path: string): void {
   background: var(--bg-hover);
 }
 
+.name {
+  max-width: min(160px, 16cqw);
+}
+
+.side-field > .subtree {
+  flex: 1;
+  min-width: 0;
+}
+
 .fixed {
   flex: 1;
   padding: 0 var(--s-2);
@@ -108,6 +139,7 @@ function setPath(path: string): void {
 }
 
 .fixed,
+.side-field :deep(.text-input),
 .side-field :deep(.box) {
   border-start-start-radius: 0;
   border-end-start-radius: 0;

@@ -50,7 +50,9 @@ export function useComparison(connectionId: string | undefined, subject: string 
   const isEdited = computed(() => spec.value === null || toSpecKey(spec.value) !== toSpecKey(draft.value));
   const isOutdated = ref<boolean>(false);
   const isValidSide = (side: TransferSourceOrTarget): boolean =>
-    side.kind === 'file' || (connections.byId.has(side.connectionId) && describeInvalidPath(side.path) === null);
+    side.kind === 'file'
+      ? describeInvalidPath(`/${side.below}`) === null
+      : connections.byId.has(side.connectionId) && describeInvalidPath(side.path) === null;
   const canRun = computed(() => {
     const { a, b } = draft.value;
     return !isRunning.value && !busy.value && isValidSide(a) && isValidSide(b) && toSideKey(a) !== toSideKey(b);

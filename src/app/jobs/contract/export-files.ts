@@ -12,6 +12,10 @@ export const ConfigFileChoiceSchema = v.object({
   keys: v.optional(v.picklist(KEY_LAYOUTS)),
 });
 
+/** A live znode to look for in an export. See `LivePlace` in src/core/transfer/export-subtree.ts. */
+const LivePlace = v.object({ name: v.string(), chroot: v.string(), path: NodePathSchema });
+export type LivePlace = v.InferOutput<typeof LivePlace>;
+
 /** The metadata at the start of an export file. */
 export const ExportFileSummary = v.object({
   file: v.string(),
@@ -23,6 +27,8 @@ export const ExportFileSummary = v.object({
   zxid: v.nullable(Int64Schema),
   /** Set if the export shows its subtree exactly as it was at `zxid`. */
   consistent: v.optional(v.literal(true)),
+  /** The subtree that stands for the request's `place`, as a path from the export's root. It is never `/`. */
+  subpath: v.optional(NodePathSchema),
   /** The documents of a configuration file, each with the line of its first key and its Spring profiles. */
   documents: v.optional(
     v.array(v.object({ line: CountSchema, profile: v.nullable(v.string()), isConditional: v.boolean() })),
@@ -54,7 +60,11 @@ export const exportFileCommands = {
    */
   'files.info': defineCommand(
     'read',
-    v.object({ file: v.string(), configFormat: v.optional(v.picklist([...CONFIG_FORMATS, 'infer'])) }),
+    v.object({
+      file: v.string(),
+      configFormat: v.optional(v.picklist([...CONFIG_FORMATS, 'infer'])),
+      place: v.optional(LivePlace),
+    }),
     ExportFileSummary,
   ),
   /** Opens the system's file dialog. `supported` is false in a browser, where the user must type the path. */

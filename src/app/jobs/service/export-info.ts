@@ -1,5 +1,6 @@
 /** Reads the metadata of export files, and suggests and checks the names of new ones. */
 
+import type { CancelSignal } from '#core/base/signal.ts';
 import { MS_PER_DAY } from '#core/base/units.ts';
 import { exportFileMessages } from '#core/messages/export-file.ts';
 import type { ExportFileSummary } from '../contract/export-files.ts';
@@ -9,25 +10,36 @@ import { resolveEnteredPath } from '../../shared/service/entered-path.ts';
 import type { ExportFileSystem, TransferStorageAdapters } from '../../shared/service/ports.ts';
 import type { ConfigFormat } from '#core/model/config-formats.ts';
 import { parseConfigFile } from '#core/transfer/config-files/read-config-file.ts';
+import { throwIfCancelled } from '#core/tasks/cancel.ts';
+import { findSubtreeInExport, type LivePlace } from '#core/transfer/export-subtree.ts';
+import type { ExportHeader } from '#core/transfer/format/layout.ts';
+import type { ExportInput, TransferPlatformUtils } from '#core/transfer/ports.ts';
 import { normalizeTextStream } from '#core/transfer/format/normalize-text.ts';
 import { inferConfigFormat, validateExportFile } from '#core/transfer/format/open.ts';
-import { ExportReader } from '#core/transfer/format/read.ts';
+import { ExportReader, readExport } from '#core/transfer/format/read.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
 
 const MAX_NAME_ATTEMPTS = 1_000;
 /** The maximum length of the descriptive part of a file name. File systems limit names to 255 bytes. */
 const MAX_STEM_LENGTH = 60;
 
+interface SubtreeSearch {
+  readonly place: LivePlace;
+  readonly signal: CancelSignal;
+}
+
 /**
  * Reads the metadata of an export file. For Zooscope's own format only the header is read, and the rest is validated
  * when a job reads the file.
  *
+ * @param search A live znode. An export of one of its ancestors is read as far as that znode, to report `subpath`.
  * @throws UsageError BadFileName, FileFailed or BadExport.
  */
 export async function readExportFileMetadata(
   { files, tools }: TransferStorageAdapters,
   entered: string,
   requested?: ConfigFormat | 'infer',
+  search?: SubtreeSearch,
 ): Promise<ExportFileSummary> {
   const file = resolveEnteredPath(files, entered);
   const bytes = await files.bytes(file);
@@ -57,7 +69,9 @@ export async function readExportFileMetadata(
       for (const part of reader.push(chunk)) {
         if (part.kind !== 'header') continue;
         const { source, root, atMs, zxid, consistent } = part.header;
-        return { file, bytes, format: 'zooscope', source, root, atMs, zxid, ...(consistent && { consistent }) };
+        const subtree = search && (await findSubtree(input, tools, part.header, search));
+        const optional = { ...(consistent && { consistent }), ...(subtree && { subpath: `/${subtree}` }) };
+        return { file, bytes, format: 'zooscope', source, root, atMs, zxid, ...optional };
       }
     }
   } catch (error) {
@@ -67,6 +81,20 @@ export async function readExportFileMetadata(
   const checked = await validateExportFile(input, tools, () => undefined);
   const { format, source, root, atMs, zxid } = checked.metadata;
   return { file, bytes: format === 'dir' ? checked.bytes : bytes, format, source, root, atMs, zxid };
+}
+
+function findSubtree(
+  input: ExportInput,
+  tools: TransferPlatformUtils,
+  { source, root, options }: ExportHeader,
+  { place, signal }: SubtreeSearch,
+): Promise<string | null> {
+  return findSubtreeInExport({ ...options, source, root }, place, async function* () {
+    for await (const part of readExport(input, tools)) {
+      throwIfCancelled(signal);
+      if (part.kind === 'nodes') yield part.nodes;
+    }
+  });
 }
 
 /**

@@ -88,7 +88,8 @@ export function createJobHandlers(
       const found = [...(await files.list())].sort((a, b) => b.atMs - a.atMs);
       return { folder: files.folder, files: found.slice(0, MAX_LISTED_FILES).map((file) => ({ ...file })) };
     },
-    'files.info': ({ file, configFormat }) => readExportFileMetadata(ports.transfer, file, configFormat),
+    'files.info': ({ file, configFormat, place }, { signal }) =>
+      readExportFileMetadata(ports.transfer, file, configFormat, place && { place, signal }),
     'files.choose': ({ mode, suggested }) => files.choose(mode, suggested),
   };
 }

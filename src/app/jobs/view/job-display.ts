@@ -44,6 +44,16 @@ export function formatTransferSide(side: TransferSourceOrTarget): string {
   return `/${side.below}${typeof side.at === 'bigint' ? ` @ ${formatHexId(side.at)}` : ''}`;
 }
 
+/** Returns the subtree that a side selects in an export, or undefined for the whole file and for any other side. */
+export function getExportSubpath(side: TransferSourceOrTarget): string | undefined {
+  const isPlainFile = side.kind === 'file' && side.at === undefined && side.snapshot === undefined;
+  return isPlainFile && side.below !== '' ? `/${side.below}` : undefined;
+}
+
+/** Like `formatTransferSide`, but also names the subtree of an export, as in `all.jsonl:/app`. */
+export const formatTransferSideInFull = (side: TransferSourceOrTarget): string =>
+  [formatTransferSide(side), getExportSubpath(side)].filter((part) => part !== undefined).join(':');
+
 /** Formats a job's source and target for display, as paths or file names. */
 export function formatJobPaths(job: TransferJob): string {
   const locations = listJobSourceAndTarget(job).map(({ location }) => escapeForDisplay(location));
@@ -78,7 +88,7 @@ export function listJobSourceAndTarget({
                   work.from.path,
                   work.mappings?.map(({ from }) => from),
                 )
-              : formatTransferSide(work.from),
+              : formatTransferSideInFull(work.from),
         },
         {
           name: toName,
@@ -95,8 +105,8 @@ export function listJobSourceAndTarget({
       ];
     case 'compare':
       return [
-        { name: fromName, location: formatTransferSide(work.a) },
-        { name: toName, location: formatTransferSide(work.b) },
+        { name: fromName, location: formatTransferSideInFull(work.a) },
+        { name: toName, location: formatTransferSideInFull(work.b) },
       ];
     case 'delete':
     case 'deleteMatches':

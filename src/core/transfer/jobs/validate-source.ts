@@ -3,12 +3,13 @@
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import type { JobSpec, LiveSubtreeRef } from '../api.ts';
 import { assertArchiveTarget } from '../archive/archive-target.ts';
+import { findSubtreeInExport } from '../export-subtree.ts';
 import { validateImport } from '../import-guards.ts';
 import { pickWriteOptions, policyAllowsRemoval } from '../options.ts';
 import { isSystemPath } from '../path-guards.ts';
 import type { OpenedSubtree } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
-import { isSkippedEntry } from '../source.ts';
+import { isSkippedEntry, type ValidatedExportFile } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 
@@ -34,9 +35,22 @@ export async function validateSource(run: TransferJobRun, opened: OpenedSubtree,
       hasDeletableChild: () => hasDeletableChild(run, to),
     });
 
+  if (only === null && from.below === '') await checkNesting(run, opened.file, spec);
+
   // The other policies never change an existing znode, so they may recreate archived znodes anywhere.
   if (targets !== undefined && policyAllowsRemoval(spec.policy))
     await assertArchiveTarget(run, targets, from.below, to);
+}
+
+/** Raises `nestsExport` for an export of `/` at `/app`, which would create `/app/app`. */
+async function checkNesting(run: TransferJobRun, file: ValidatedExportFile, { to, review }: WriteSpec): Promise<void> {
+  // The first run of a resumed job, and the review of a selection, have already decided.
+  if (run.resumed || typeof review === 'object' || run.hazards.accepts('nestsExport')) return;
+  if (file.metadata.format !== 'zooscope') return;
+
+  const place = { name: to.source.name, chroot: (await run.prepare(to)).chroot, path: to.path };
+  const subtree = await findSubtreeInExport(file.metadata, place, () => file.records());
+  if (subtree !== null) run.hazards.add([{ kind: 'nestsExport', count: 1, paths: [to.path], subpath: `/${subtree}` }]);
 }
 
 /** As for an incomplete export, only a review or a selection can tell which extra znodes the backup did not read. */

@@ -198,7 +198,7 @@ function addMirrorCommands(add: AddTransferCommand): void {
         ),
         createSkipIgnoredOption(),
         createNoSkipIgnoredOption(),
-        createPartOption('import only this subtree of the file'),
+        createPartOption('import only this subtree of the file, or with / the whole file'),
         createEditedOption(),
         ...createConfigFileOptions(),
         ...createConfigImportOptions(),

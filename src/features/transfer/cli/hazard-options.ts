@@ -2,7 +2,7 @@
 
 import { Option, type Command } from 'commander';
 import { HAZARD_OPTION_TEXTS } from '#core/messages/hazard-options.ts';
-import { listHazardOptions } from '#core/model/hazards.ts';
+import { listHazardOptions, type AcceptingOption } from '#core/model/hazards.ts';
 import type { TransferCommandSettings } from './parsed-command.ts';
 
 export const createHazardOptions = (verb: string): Option[] =>
@@ -10,6 +10,8 @@ export const createHazardOptions = (verb: string): Option[] =>
 
 export function parseHazardOptions(command: Command): Pick<TransferCommandSettings, 'hazardOptions'> {
   const isGiven = (flag: string): boolean => command.getOptionValueSource(new Option(flag).attributeName()) === 'cli';
-  const hazardOptions = listHazardOptions(command.name()).filter(isGiven);
+  // The task cannot tell `--subpath /` from no option, but only the former accepts a hazard.
+  const others: AcceptingOption[] = command.name() === 'import' ? ['--subpath'] : [];
+  const hazardOptions = [...listHazardOptions(command.name()), ...others].filter(isGiven);
   return hazardOptions.length === 0 ? {} : { hazardOptions };
 }

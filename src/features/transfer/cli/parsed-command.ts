@@ -10,7 +10,7 @@ import type { PointInTimeArgument } from '#app/shared/cli/server-files/data-dir-
 import type { EnsembleTarget } from '#app/connections/contract/target.ts';
 import type { AuthArgument } from '#app/shared/cli/arguments.ts';
 import type { Acl } from '#core/model/acl.ts';
-import type { HazardOption } from '#core/model/hazards.ts';
+import type { AcceptingOption } from '#core/model/hazards.ts';
 import type { IgnoredField } from '#core/model/ignored-fields.ts';
 
 /**
@@ -127,7 +127,7 @@ export interface TransferCommandSettings {
    */
   readonly inheritAcl?: true;
   /** The given options that only accept hazards. */
-  readonly hazardOptions?: readonly HazardOption[];
+  readonly hazardOptions?: readonly AcceptingOption[];
   readonly noArchive?: true;
   readonly saveLarge?: true;
   readonly ephemerals: boolean;

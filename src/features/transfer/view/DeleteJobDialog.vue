@@ -147,7 +147,13 @@ if (filter === undefined) void startPreview();
       :filter="filter"
       :keep-newest="previewed?.kind === 'deleteMatches' ? previewed.keepNewest : 0"
     />
-    <TransferFormFields v-if="previewed === null" v-model="form" kind="deleteMatches" :path="path" />
+    <TransferFormFields
+      v-if="previewed === null"
+      v-model="form"
+      kind="deleteMatches"
+      :connection-id="connectionId"
+      :path="path"
+    />
     <div v-else class="stack">
       <p class="nothing-yet">{{ t('transfer.preview.title') }}</p>
       <SavingChoiceField

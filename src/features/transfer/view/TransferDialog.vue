@@ -63,6 +63,7 @@ const form = ref<TransferForm>({
     otherPath: initial.to?.path ?? otherEndpoint.getDefaultPath(otherEndpoint.id),
   }),
   file: initial.file ?? '',
+  subpath: initial.subpath,
   config: initial.config,
   rate: initial.rate ?? '',
   exclude: initial.exclude ?? '',
@@ -89,8 +90,8 @@ const title = computed(() => {
 });
 
 function review(work: ReviewableJobSpec): void {
-  const { file, config, rate, exclude } = form.value;
-  const values = { to: work, file, config, rate, exclude, withDescendants: withDescendants.value };
+  const { file, subpath, config, rate, exclude } = form.value;
+  const values = { to: work, file, subpath, config, rate, exclude, withDescendants: withDescendants.value };
   const request = { kind: 'transfer', what: kind, connectionId, path, only, exact, initial: values } as const;
   reviews.open({
     work: withAllDifferences(work),
@@ -144,6 +145,7 @@ if (kind === 'export') watch(() => form.value.redact, suggestFile, { immediate: 
     <TransferFormFields
       v-model="form"
       :kind="kind"
+      :connection-id="connectionId"
       :path="path"
       :many="only !== undefined"
       @refused="isFileRejected = $event"

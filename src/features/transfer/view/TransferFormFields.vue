@@ -3,6 +3,8 @@
 import { useTimeoutFn } from '@vueuse/core';
 import { computed, onBeforeMount, ref, watch } from 'vue';
 import { isConfigFormat, suggestConfigFormat } from '#core/model/config-formats.ts';
+import { toAbsolutePath } from '#core/model/relative-path.ts';
+import { describeInvalidPath } from '#core/model/znode-path.ts';
 import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -18,6 +20,7 @@ import FilePickerField from '#app/jobs/view/FilePickerField.vue';
 import './form-messages.ts';
 import ConfigFileFields from './ConfigFileFields.vue';
 import DeleteMatchesFields from './DeleteMatchesFields.vue';
+import ExportSubtreeField from './ExportSubtreeField.vue';
 import ImportTargetFields from './ImportTargetFields.vue';
 import ConnectionPathFields from './ConnectionPathFields.vue';
 import {
@@ -36,17 +39,19 @@ import { useRequest } from '#app/shared/view/base/use-request.ts';
 
 const {
   kind,
+  connectionId,
   path,
   many = false,
 } = defineProps<{
   kind: TransferFormKind | 'deleteMatches';
-  /** The path of the selected znode. */
+  /** The connection and the path of the selected znode. */
+  connectionId: string;
   path: string;
   /** Whether the transfer covers several selected znodes below `path`. Each of them keeps its name. */
   many?: boolean | undefined;
 }>();
 const form = defineModel<TransferForm>({ required: true });
-/** The `refused` event tells the parent component whether the file was rejected, or still needs a document chosen. */
+/** The `refused` event tells the parent component whether the file is unread or rejected, or still needs a document. */
 const emit = defineEmits<{ refused: [is: boolean] }>();
 const { t } = useText();
 const { bytes, dateTime } = useFormat();
@@ -104,14 +109,20 @@ const infoText = computed(() => {
 const importPaths = computed(() => {
   if (kind !== 'import' || info.value === null) return null;
   const target = connections.byId.get(form.value.otherId);
-  return suggestImportPaths(info.value, path, target?.chroot ?? '', target?.name);
+  const { subpath = '/' } = form.value;
+  if (describeInvalidPath(subpath) !== null) return null;
+
+  const root = info.value.root && toAbsolutePath(info.value.root, subpath.slice(1));
+  const suggested = suggestImportPaths({ ...info.value, root }, path, target?.chroot ?? '', target?.name);
+  // The selected znode is the original of the subtree that was found for it, whatever the chroots are.
+  return suggested && subpath === info.value.subpath ? { original: path, below: path } : suggested;
 });
 /** The form has a file from the start only if the user returns from the preview, with a target already selected. */
 let previewedFile = '';
 onBeforeMount(() => (previewedFile = form.value.file));
-/** The import target defaults to the original path of the export, unless the user has changed it. */
+/** The target defaults to the selected znode if the export contains it, and otherwise to the export's original path. */
 watch(
-  () => importPaths.value?.original ?? path,
+  () => (info.value?.subpath === undefined ? (importPaths.value?.original ?? path) : path),
   (now, before) => {
     if (previewedFile !== '' && form.value.file === previewedFile) return;
     if (form.value.otherPath === before) form.value.otherPath = now;
@@ -136,19 +147,22 @@ const lacksDocument = computed(() => {
   const { documents = [] } = info.value;
   return documents.length > 1 && documents.some(({ isConditional }) => isConditional);
 });
+const fileToRead = computed(() => (readsFile.value ? form.value.file.trim() : ''));
+// Before the reply, the job would take the whole export for the selected znode.
 watch(
-  () => fileFailure.value !== null || lacksDocument.value,
+  () => (fileToRead.value !== '' && info.value === null) || lacksDocument.value,
   (isRefused) => emit('refused', isRefused),
   { immediate: true },
 );
-const fileToRead = computed(() => (readsFile.value ? form.value.file.trim() : ''));
+
+function inspectFile(signal: AbortSignal): Promise<ExportFileSummary> {
+  const { name = '', chroot = '' } = connections.byId.get(connectionId) ?? {};
+  return transfers.fileInfo(fileToRead.value, form.value.config?.format ?? 'infer', { name, chroot, path }, signal);
+}
 // The pause is shorter than that of `loadDebounced`, because the default target of an import depends on the reply.
-const infoTimer = useTimeoutFn(
-  () =>
-    fileToRead.value !== '' && load(() => transfers.fileInfo(fileToRead.value, form.value.config?.format ?? 'infer')),
-  FILE_INFO_DEBOUNCE_MS,
-);
+const infoTimer = useTimeoutFn(() => fileToRead.value !== '' && load(inspectFile), FILE_INFO_DEBOUNCE_MS);
 watch(info, (summary) => {
+  if (summary?.format === 'zooscope') form.value.subpath ??= summary.subpath ?? '/';
   if (isConfigFormat(summary?.format)) form.value.config ??= { format: summary.format };
 });
 watch([fileToRead, () => form.value.config?.format], ([file, format], [previousFile]) => {
@@ -158,6 +172,7 @@ watch([fileToRead, () => form.value.config?.format], ([file, format], [previousF
   const isOutdated =
     file !== previousFile && format === suggestConfigFormat(previousFile, true) && format !== suggestConfigFormat(file);
   if (format !== undefined) form.value.config = isOutdated ? undefined : { format, keys: form.value.config?.keys };
+  form.value.subpath = undefined;
   clear();
   infoTimer.start();
 });
@@ -206,6 +221,7 @@ watch([fileToRead, () => form.value.config?.format], ([file, format], [previousF
       :options="EXPORT_COMPRESSIONS.map((value) => ({ value, label: t(`transferForm.compressions.${value}`) }))"
     />
     <p v-if="infoText" class="info">{{ infoText }}</p>
+    <ExportSubtreeField v-if="info && form.subpath !== undefined" v-model="form.subpath" />
     <ErrorNote v-if="fileFailure" :failure="fileFailure" :title="t('transferForm.badFile')" />
     <ImportTargetFields
       v-if="kind === 'import'"

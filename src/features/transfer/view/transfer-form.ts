@@ -20,6 +20,8 @@ export const EXPORT_FORMATS = ['zooscope', 'dir', 'zkui', ...CONFIG_FORMATS] as 
 
 export interface TransferForm {
   file: string;
+  /** The subtree to read, as a path from the export's root. It is undefined until the file has been inspected. */
+  subpath: string | undefined;
   /** The ID of the second connection: the target of an import, copy or move, or the other side of a comparison. */
   otherId: string;
   /** The path on the second connection (`otherId`). It is not trimmed, because a znode name can end with whitespace. */
@@ -142,6 +144,7 @@ export function suggestImportPaths(
 export function createTransferForm(other: Pick<TransferForm, 'otherId' | 'otherPath'>): TransferForm {
   return {
     file: '',
+    subpath: undefined,
     ...other,
     against: 'live',
     format: 'zooscope',
@@ -233,7 +236,10 @@ export function buildTransferJobSpec(
   const live = { kind: 'live', ...here } as const;
   const write = { ...other, policy: 'overwrite', acl: true, ephemerals: false } as const;
   const file = form.file.trim();
-  const fileSide = { kind: 'file', file, below: '', ...(form.config && { config: { ...form.config } }) } as const;
+  const { subpath = '/' } = form;
+  const isFileValid = file !== '' && describeInvalidPath(subpath) === null;
+  const below = subpath.slice(1);
+  const fileSide = { kind: 'file', file, below, ...(form.config && { config: { ...form.config } }) } as const;
 
   const isItself = kind !== 'import' && other.connectionId === connectionId && other.path === path;
   const isOtherValid = other.connectionId !== '' && describeInvalidPath(other.path) === null && !isItself;
@@ -257,7 +263,7 @@ export function buildTransferJobSpec(
           };
     }
     case 'import':
-      return file === '' || !isOtherValid
+      return !isFileValid || !isOtherValid
         ? null
         : { kind: 'write', from: fileSide, ...write, ...exclusions, removeExtra: false, only: null };
     case 'copy':
@@ -270,7 +276,7 @@ export function buildTransferJobSpec(
     }
     case 'compare': {
       if (typeof form.against === 'object') return { kind: 'compare', a: { ...form.against.side }, b: live, ...scope };
-      if (form.against === 'file') return file === '' ? null : { kind: 'compare', a: live, b: fileSide, ...scope };
+      if (form.against === 'file') return isFileValid ? { kind: 'compare', a: live, b: fileSide, ...scope } : null;
       return isOtherValid ? { kind: 'compare', a: live, b: { kind: 'live', ...other }, ...scope } : null;
     }
   }

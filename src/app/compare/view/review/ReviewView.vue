@@ -8,7 +8,7 @@ import { until } from '@vueuse/core';
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import { countUncompared } from '#core/model/job-warnings.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
-import { formatTransferSide } from '#app/jobs/view/job-display.ts';
+import { formatTransferSideInFull } from '#app/jobs/view/job-display.ts';
 import type { ReviewableJobSpec, TransferZnodeDetails } from '#app/jobs/contract/jobs.ts';
 import JobItemDiff from '#app/jobs/view/JobItemDiff.vue';
 import JobProgress from '#app/jobs/view/JobProgress.vue';
@@ -146,7 +146,7 @@ function goBack(): void {
               v-if="work.from.kind === 'live' && work.from.connectionId !== work.connectionId"
               :connection-id="work.from.connectionId"
             />
-            <span class="mono truncate selectable">{{ formatZnodePath(formatTransferSide(work.from)) }}</span>
+            <span class="mono truncate selectable">{{ formatZnodePath(formatTransferSideInFull(work.from)) }}</span>
           </template>
         </div>
         <FilterField

@@ -22,7 +22,7 @@ import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts'
 import { callWrite } from '#app/shared/view/stores/write-guards.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
 import type { ConfigFormat } from '#core/model/config-formats.ts';
-import type { ExportFileSummary } from '../../contract/export-files.ts';
+import type { ExportFileSummary, LivePlace } from '../../contract/export-files.ts';
 
 export type {
   TransferAction,
@@ -129,8 +129,17 @@ const files = (): Promise<ExportFileList> => getBackend().call('files.list', {})
  *
  * @throws ApiError if the file cannot be read.
  */
-const fileInfo = (file: string, configFormat?: ConfigFormat | 'infer'): Promise<ExportFileSummary> =>
-  getBackend().call('files.info', { file, ...(configFormat && { configFormat }) });
+const fileInfo = (
+  file: string,
+  configFormat?: ConfigFormat | 'infer',
+  place?: LivePlace,
+  signal?: AbortSignal,
+): Promise<ExportFileSummary> =>
+  getBackend().call(
+    'files.info',
+    { file, ...(configFormat && { configFormat }), ...(place && { place }) },
+    signal && { signal },
+  );
 
 /**
  * Shows the host's file dialog. `file` is null if the host has no dialog or the user cancels.

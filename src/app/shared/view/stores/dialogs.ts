@@ -46,6 +46,7 @@ export interface EarlierAccessReport {
 export interface TransferFormValues {
   readonly to?: { readonly connectionId: string; readonly path: string };
   readonly file?: string;
+  readonly subpath?: string | undefined;
   readonly config?: ConfigFileChoice | undefined;
   readonly rate?: string;
   readonly exclude?: string;

@@ -266,6 +266,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   badIgnoredField: '“{word}” is not a key. Write one as db.host, or as /shop/app.yml:db.host for one znode.',
   oneValueInFile:
     'With file://, you can only copy the data of one znode between a file and the current ensemble. For a subtree, use json://.',
+  subpathNeedsExport: 'With --subpath, the source must be json://FILE without a znode path.',
   wholeExport:
     'To write an export file, the source must be a znode on an ensemble, and the destination must be json://FILE without a znode path.',
   fileExists: '{file} already exists. Use "-f" to overwrite the file.',

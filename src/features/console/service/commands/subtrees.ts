@@ -21,6 +21,7 @@ import {
 import { wrapOutputToIgnorePartialExport } from '#core/transfer/restart-export.ts';
 import type { TransferZnodeAction, LiveSubtreeRef, SubtreeRef } from '#core/transfer/api.ts';
 import { inferExportCompression } from '#core/transfer/export-compression.ts';
+import { listAcceptedHazards } from '#core/model/hazards.ts';
 import { toRelativePath } from '#core/model/relative-path.ts';
 import { scanForDeletion } from '#app/znodes/service/delete-scan.ts';
 import { isUndeletableSystemPath } from '#app/znodes/service/system-paths.ts';
@@ -148,7 +149,8 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
  */
 type CopyLocation =
   | { readonly kind: 'live'; readonly session: ConsoleSession; readonly path: string }
-  | { readonly kind: 'json' | 'file'; readonly file: string; readonly path: string };
+  /** `path` is the subtree of an export. It is undefined unless the user has named one. */
+  | { readonly kind: 'json' | 'file'; readonly file: string; readonly path: string | undefined };
 
 /** Opens the `src` and `dst` locations, runs `work`, and closes any sessions that were opened for them. */
 async function withLocations(
@@ -166,8 +168,8 @@ async function withLocations(
     if (scheme === undefined) return { kind: 'live', session: call.session, path: call.targetPath(typed) };
     // `json://!tmp!a.json/app` means the subtree /app in the file /tmp/a.json, whose slashes are written as `!`.
     if (scheme === 'json' && first.includes('!'))
-      return { kind: scheme, file: first.replaceAll('!', '/'), path: call.path(rest || '/') };
-    if (scheme === 'json' || scheme === 'file') return { kind: scheme, file: first + rest, path: '/' };
+      return { kind: scheme, file: first.replaceAll('!', '/'), path: rest === '' ? undefined : call.path(rest) };
+    if (scheme === 'json' || scheme === 'file') return { kind: scheme, file: first + rest, path: undefined };
 
     const [, login, hosts = ''] = /^(?:(?:digest:(?=.*:.*@))?(.*)@)?(.*)$/.exec(first) ?? [];
     const session = await call.host.open(hosts, call.signal);
@@ -189,7 +191,7 @@ async function toSubtreeRef(call: CommandInvocation, location: CopyLocation): Pr
   return {
     kind: 'file',
     input: (await call.host.loadExports()).input(call.host.machine.locate(location.file)),
-    below: toRelativePath('/', location.path),
+    below: toRelativePath('/', location.path ?? '/'),
   };
 }
 
@@ -226,8 +228,18 @@ function parseCopyFlags({ args }: CommandInvocation): CopyFlags {
   };
 }
 
-async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocation): Promise<void> {
+/** `--subpath` starts at the root of the export, whatever the working directory is. */
+function applySubpathFlag(call: CommandInvocation, from: CopyLocation): CopyLocation {
+  if (!call.args.has('--subpath')) return from;
+  if (from.kind !== 'json' || from.path !== undefined) throw createUsageError('subpathNeedsExport');
+
+  const typed = call.args.text('--subpath');
+  return { ...from, path: call.path(typed.startsWith('/') ? typed : `/${typed}`) };
+}
+
+async function copy(call: CommandInvocation, src: CopyLocation, to: CopyLocation): Promise<void> {
   const { args, host } = call;
+  const from = applySubpathFlag(call, src);
   const mirrors = call.name === 'mirror';
   const recursive = mirrors || args.isEnabled('-r', '-R', 'recursive');
   const overwrite = mirrors || args.isEnabled('-f', 'overwrite');
@@ -254,12 +266,13 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
       weight: recursive && !args.isEnabled('skip_prompt') ? 'many' : 'one',
       nodesMax: args.integer(0, 'max_items'),
       newAcl: await parseAclFlag(call),
+      accepts: from.path === undefined ? [] : listAcceptedHazards(['--subpath']),
       ...parseCopyFlags(call),
     });
   }
 
   if (to.kind === 'file') throw createUsageError('oneValueInFile');
-  if (source.kind !== 'live' || to.path !== '/') throw createUsageError('wholeExport');
+  if (source.kind !== 'live' || (to.path ?? '/') !== '/') throw createUsageError('wholeExport');
 
   const file = host.machine.locate(to.file);
   const exports = await host.loadExports();
@@ -292,10 +305,10 @@ async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   const signs: Partial<Record<TransferZnodeAction, string>> = { remove: '--', create: '++', change: '+-' };
   const { counts, warnings, check, ignored } = await runConsoleJob(
     call,
-    from.path,
+    from.path ?? '/',
     createReadingJobRunner(call, {
       kind: 'compare',
-      compareValues: await loadComparer(call, [from.path, to.path]),
+      compareValues: await loadComparer(call, [from.path ?? '/', to.path ?? '/']),
       a: await toSubtreeRef(call, from),
       b: await toSubtreeRef(call, to),
     }),
@@ -340,7 +353,7 @@ const createTwoLocationCommand =
   (call: CommandInvocation): Promise<void> =>
     withLocations(call, (from, to) => work(call, from, to));
 
-const COPY_FLAGS = `${formatHazardFlags('import')} [--inherit-acl] [--acl acl] ${COUNTER_FLAGS} [--skip-ignored] [--no-skip-ignored] [--no-consistent]`;
+const COPY_FLAGS = `${formatHazardFlags('import')} [--inherit-acl] [--acl acl] ${COUNTER_FLAGS} [--skip-ignored] [--no-skip-ignored] [--no-consistent] [--subpath path]`;
 
 export const subtreeCommands: ConsoleCommandGroup = {
   deleteall: {

@@ -1,7 +1,7 @@
 /** Runs a copy, a move or a recursive ACL change of the console: it shows the plan, asks, and then reports the job. */
 
 import { describeHazardWithAdvice } from '#core/model/hazard-refusal.ts';
-import { failsDryRun, omitRepeatedWarnings } from '#core/model/hazards.ts';
+import { failsDryRun, omitRepeatedWarnings, type HazardKind } from '#core/model/hazards.ts';
 import type { JobWarning } from '#core/model/job-warnings.ts';
 import { isWrittenWithoutAcl } from '#core/model/skip-reasons.ts';
 import { findCommonAncestor, getZnodeName } from '#core/model/znode-path.ts';
@@ -41,6 +41,8 @@ interface ConfirmedJobRequest extends CopyFlags {
   readonly nodesMax?: number | undefined;
   /** The ACL of new znodes. Existing ones then keep theirs. */
   readonly newAcl?: JobOptions['newAcl'];
+  /** The hazards that the operands accept, in addition to those of the flags. */
+  readonly accepts?: readonly HazardKind[];
 }
 
 interface ConfirmedJob extends ConfirmedJobRequest {
@@ -70,9 +72,9 @@ const lacksWantedAcl = (item: JobNodeResult): boolean =>
   isWrittenWithoutAcl(item) && !(item.action === 'change' && item.reason === 'aclMasked');
 
 export async function runConfirmedJob(call: CommandInvocation, request: ConfirmedJobRequest): Promise<void> {
-  const { work, session = call.session, weight = 'many', inheritsAcls, skipIgnored, newAcl } = request;
+  const { work, session = call.session, weight = 'many', inheritsAcls, skipIgnored, newAcl, accepts = [] } = request;
   const acl = !inheritsAcls && newAcl === undefined;
-  const options = { acl, newAcl, skipIgnored, accepts: listFlagAcceptances(call) };
+  const options = { acl, newAcl, skipIgnored, accepts: [...listFlagAcceptances(call), ...accepts] };
   const job = { ...request, session, weight, options, root: work.kind === 'setAcl' ? work.at.path : work.to.path };
   throwIfSessionReadOnly(session);
 

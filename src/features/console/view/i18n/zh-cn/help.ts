@@ -56,9 +56,9 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'option.--accept-plain-text': '即使路径适用自定义格式，也以明文存储',
     'option.--no-check-syntax': '即使文件夹中的文件会使有效的值出现语法错误或重复的键，也照常写入',
     'help.cp':
-      '将节点从 src 复制到 dst。src 和 dst 可以是路径、zk://主机/路径、json://导出文件或 file://文件（单个节点的数据）。\n  -r  递归复制\n  -f  覆盖已有节点\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --acl  保留 dst 的 ACL，新节点使用此 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
+      '将节点从 src 复制到 dst。src 和 dst 可以是路径、zk://主机/路径、json://导出文件或 file://文件（单个节点的数据）。\n  -r  递归复制\n  -f  覆盖已有节点\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --acl  保留 dst 的 ACL，新节点使用此 ACL\n  --subpath  只读取导出文件中的此子树，“/”表示整个文件\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.mirror':
-      '预览后创建、覆盖和删除节点，使 dst 与 src 完全一致。\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --acl  保留 dst 的 ACL，新节点使用此 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
+      '预览后创建、覆盖和删除节点，使 dst 与 src 完全一致。\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --acl  保留 dst 的 ACL，新节点使用此 ACL\n  --subpath  只读取导出文件中的此子树，“/”表示整个文件\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.mv':
       '预览后将子树从 src 移动到 dst。\n  -f  覆盖已有节点\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.diff':

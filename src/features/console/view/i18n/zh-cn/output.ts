@@ -229,6 +229,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     patchDocument: '文档 {number}',
     badIgnoredField: '“{word}”不是有效的键。请写成 db.host；如仅针对一个节点，请写成 /shop/app.yml:db.host。',
     oneValueInFile: 'file:// 只能用于在文件与当前集群之间复制单个节点的数据。复制子树请使用 json://。',
+    subpathNeedsExport: '使用 --subpath 时，源必须是不带节点路径的“json://文件”。',
     wholeExport: '写入导出文件时，源必须是集群中的节点，目标必须是不带节点路径的“json://文件”。',
     fileExists: '{file} 已存在。如需覆盖，请使用“-f”。',
     trashed: '原文件已保存到 {folder}。',

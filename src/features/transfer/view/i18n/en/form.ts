@@ -49,6 +49,13 @@ export const transferFormMessages = {
   usePath: 'Use path {path}',
   manyBelow: 'The selected znodes become children of this path and keep their names.',
   suggestions: { original: 'Original path: {path}', below: 'Under the selected znode: {path}' },
+  subtree: {
+    only: 'Only the subtree {path} of the export is used.',
+    whole: 'The whole export is used.',
+    choose: 'Choose subtree',
+    label: 'Subtree of the export',
+    hint: 'The path starts at the root of the export. Enter / for the whole export.',
+  },
   against: 'Compare with',
   sides: { live: 'Subtree', file: 'File' },
   info: '{format}, {size}, exported {time} from {source}{root}',

@@ -50,6 +50,13 @@ export const transferFormMessages: TranslationOf<typeof en.transferFormMessages>
   usePath: '使用路径 {path}',
   manyBelow: '所选节点将成为该路径的子节点，名称不变。',
   suggestions: { original: '原路径：{path}', below: '所选节点下：{path}' },
+  subtree: {
+    only: '只使用导出文件中的子树 {path}。',
+    whole: '使用整个导出文件。',
+    choose: '选择子树',
+    label: '导出文件中的子树',
+    hint: '路径从导出文件的根算起。输入 / 表示整个导出文件。',
+  },
   against: '比较对象',
   sides: { live: '子树', file: '文件' },
   info: '{format}，{size}，{time} 导出自 {source}{root}',

@@ -37,6 +37,7 @@ export const hazard: BackendTranslations<typeof hazardMessages> = {
     lacksUnreadable: '来源缺少导出时无法读取的节点，因此完成后 {paths} 可能不完整。',
     backupGaps: '备份可能缺少 {n} 个节点的子节点，因此无法判断哪些节点是多余的：{paths}。',
     incompleteBackup: '恢复会替换服务器的全部数据，因此 {paths} 的备份中缺少的内容都会丢失。',
+    nestsExport: '该文件导出自 {paths} 的上级节点，因此整棵树都会写入此路径之下，其中还包含目标自身的另一份副本。',
     sourceChanged: '来源在读取期间不断变化（例如 {paths}），因此副本可能遗漏或重复节点。',
     pathNotKept:
       '文件无法区分 {n} 个节点路径中的点和斜杠：{paths}。如果导入时这些节点不存在，对应的键会创建在其他路径。',
@@ -110,6 +111,7 @@ export const hazardLabel: BackendTranslations<typeof hazardLabels> = {
     lacksUnreadable: '来源缺少无法读取的节点',
     backupGaps: '备份可能缺少子节点',
     incompleteBackup: '备份不完整',
+    nestsExport: '将导出内容嵌套到其自身的子树中',
     sourceChanged: '读取期间发生了变化',
     pathNotKept: '未保留路径',
     quotedAsText: '已按文本加引号',
@@ -174,6 +176,7 @@ export const hazardNextStep: BackendTranslations<typeof hazardAdvice> = {
       '请先在目标中设置它自己的值，或将 --ignore-field 限定到相应的节点，也可使用 --accept-ignored-fields。',
     backupGaps: '请复制备份中完整的子树，或使用 --keep-going 保留它可能缺少的节点。',
     incompleteBackup: '如果仍要恢复，请使用 --accept-incomplete。',
+    nestsExport: '请使用 --subpath {subpath} 只导入该子树，或使用 --subpath / 将整个文件导入到此处。',
     sourceChanged: '请使用 --exclude 排除繁忙的分支，或在来源空闲时复制，或使用 --no-consistent 接受这样的副本。',
     writeFails: '请排除原因，或使用 --keep-going 写入其余节点。',
   },
