@@ -1,6 +1,7 @@
 /** Tests that a tick among many checked rows plans only what it affects, and that Apply still checks all of them. */
 
 import { expect, test, vi } from 'vitest';
+import { MAX_WRITES_WITHOUT_NAME } from '#core/model/typed-name.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import { parseAcl, type Acl } from '#core/model/acl.ts';
@@ -36,7 +37,7 @@ async function openWithChecked(count: number) {
   await click('Select all differences');
   await fill('Filter by path or key', '');
   await waitForPlan();
-  await fill(/to confirm/, 'b');
+  if (count > MAX_WRITES_WITHOUT_NAME) await fill(/to confirm/, 'b');
 
   async function countRequests(name: string): Promise<number> {
     let requests = 0;

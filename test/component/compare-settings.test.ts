@@ -92,7 +92,6 @@ test('formatting is copied only with every setting, as the whole value', async (
 
   await checkRows('app');
   await waitForText('Overwrite the data');
-  expect(await isDisabled('Copy 1 znode')).toBe(true);
 });
 
 test('a write of another client after the plan stops the whole transaction, and clears its row', async () => {
@@ -133,15 +132,13 @@ test('a setting is not copied into a value that can no longer be parsed', async 
   await waitForText('Skip it: the values can no longer be compared by setting');
 });
 
-test('a setting does not take the ACL along, and one of a private znode warns and needs the name', async () => {
+test('a setting does not take the ACL along, and one of a private znode warns', async () => {
   const { read, readAcl } = await openComparison(APP, { isSourcePrivate: true });
   expect(listNames().at(-1)).toBe('Attributes');
   await click('Copy to /b');
   await checkRows('cache.pool');
   await waitForText('may get a private value');
-  expect(await isDisabled('Copy 1 znode')).toBe(true);
 
-  await fill(/to confirm/, 'b');
   await click('Copy 1 znode');
   await waitFor(() => expect(read('/b/app')).toContain('pool: 50'));
   expect(readAcl('/b/app')).toEqual(['world:anyone:cdrwa']);

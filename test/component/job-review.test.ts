@@ -38,12 +38,16 @@ test('on production, one leaf is copied to a new path without a typed name', asy
 test.each([
   ['a copy of a subtree', 'copy', '/tree', '/new'],
   ['a copy that overwrites', 'copy', '/leaf', '/taken'],
-  ['a copy with a warning', 'copy', '/masked', '/new'],
-  ['a move of a leaf', 'move', '/leaf', '/new'],
-] as const)('on production, %s needs the typed name', async (_, kind, from, to) => {
+] as const)('on production, %s needs only its button', async (_, kind, from, to) => {
   await review(kind, from, to);
+  await waitFor(async () => expect(await isDisabled(/^Copy \d/)).toBe(false));
+  expect(document.body.textContent).not.toContain('to confirm');
+});
+
+test('on production, a move of a leaf needs the typed name', async () => {
+  await review('move', '/leaf', '/new');
   await findControl(/to confirm/);
-  expect(await isDisabled(/^(Copy|Move) \d/)).toBe(true);
+  expect(await isDisabled(/^Move \d/)).toBe(true);
 });
 
 test.each([true, false])('a copy leaves its tab open only if its source changes meanwhile: %s', async (isChanging) => {
@@ -52,7 +56,6 @@ test.each([true, false])('a copy leaves its tab open only if its source changes 
   ensemble.before = (_operation, path) => {
     if (isChanging && path?.startsWith('/tree')) ensemble.put(`/tree/job-${added++}`);
   };
-  await fill(/to confirm/, 'new');
   await click(/^Copy 2 /);
   (document.activeElement as HTMLElement).blur();
 
@@ -89,7 +92,7 @@ test.each([
 ] as const)('a reviewed %s of %i of 2 rows is offered as the command %s', async (kind, selected, command) => {
   const { connectionId } = await review(kind, '/tree', '/new');
   if (selected === 1) [...document.querySelectorAll<HTMLElement>('.difference-table .check')].at(-1)?.click();
-  await fill(/to confirm/, 'new');
+  if (kind === 'move') await fill(/to confirm/, 'new');
   await click(new RegExp(`^(Copy|Move) ${selected} `));
   await waitFor(() => expect(useWorkbenchStore().activePath(connectionId)).toBe('/new'));
 

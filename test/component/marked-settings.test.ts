@@ -153,7 +153,6 @@ test('a tick on its own row changes a marked setting, after the footer has named
   await waitForText('This changes 1 setting that is marked as expected to differ: db.url in /b/app.');
   await waitForText('This may change 1 setting that is marked as expected to differ: db.url in /b/xml.');
 
-  await fill(/to confirm/, 'b');
   await click('Copy 2 znodes');
   await waitFor(() => expect([read('/b/app'), read('/b/xml')]).toEqual([read('/a/app'), read('/a/xml')]));
 });

@@ -168,8 +168,8 @@ test('a discarded save is not reported as withdrawn if its first transaction was
 });
 
 test.each([
-  [10, false],
-  [11, true],
+  [50, false],
+  [51, true],
 ])('in production, %i values need the typed name: %s', async (total, needsName) => {
   await reviewValues(
     Array.from({ length: total }, () => ['old', 'new']),
@@ -177,6 +177,6 @@ test.each([
   );
   expect(document.body.textContent.includes('to confirm')).toBe(needsName);
   if (needsName) return;
-  await click('Allow writes and change 10 values');
-  await waitForText('Changed 10 values');
+  await click('Allow writes and change 50 values');
+  await waitForText('Changed 50 values');
 });

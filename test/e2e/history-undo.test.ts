@@ -187,9 +187,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     await deletion.getByText('Partly undone').waitFor();
     await deletion.getByRole('button', { name: 'Undo…' }).click();
     const undoButton = undoDialog.getByRole('button', { name: /^Undo [\d,]+ change/ });
-    await undoDialog.getByLabel(/^Type “branch” to confirm/).waitFor();
-    expect(await undoButton.isDisabled()).toBe(true);
-    await undoDialog.getByLabel(/^Type “branch” to confirm/).fill('branch');
+    await undoDialog.getByText(/^Recreates \d znodes/).waitFor();
+    expect(await undoDialog.getByLabel(/to confirm/).count()).toBe(0);
     await captureScreenshotVariants(app, page, 'history-production');
     await undoButton.click();
     await waitForJobAndOpenDetail(page, 'Undo');

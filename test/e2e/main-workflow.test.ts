@@ -11,7 +11,7 @@ import { ORDINARY_VALUES } from '../support/ordinary-values.ts';
 import { hashDigestCredentials } from '../support/production-rig-tree.ts';
 import { RIG_USERS, startProductionRig, type ProductionRig } from '../support/production-rig.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { getActivityRows, getReview, openActivity } from './support/activity.ts';
+import { getActivityRows, getReview, openActivity, toggleReviewRow } from './support/activity.ts';
 import { captureScreenshot, captureScreenshotOnFailure } from './support/browser.ts';
 import { getClusterServerRow, openClusterView } from './support/cluster.ts';
 import { openJourneyWindow, recordQuestions, type JourneyWindow } from './support/journey.ts';
@@ -385,9 +385,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     await getReview(page).waitFor({ state: 'detached' });
   });
 
-  test('a restore that could delete a znode still needs the typed name', async () => {
+  test('a restore that deletes a znode needs the typed name', async () => {
     await other.create('/config/orders/extra', null);
     await clickTreeRowMenuItem(page, '/config/orders', 'Restore snapshot…');
+    await toggleReviewRow(page, 'extra');
     await getReview(page)
       .getByLabel(/to confirm/)
       .waitFor();

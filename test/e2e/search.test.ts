@@ -96,8 +96,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await dialog.getByLabel('Field, such as').fill('db.host');
     await dialog.getByLabel('New value').fill('db-8');
     const confirmButton = dialog.getByRole('button', { name: 'Change 30 znodes' });
-    expect(await confirmButton.isDisabled()).toBe(true);
-    await dialog.getByLabel('Type “orders” to confirm').fill('orders');
+    await confirmButton.click({ trial: true });
     // Enter in a field of the edit must not write, or the conflict below would not occur.
     await dialog.getByLabel('New value').press('Enter');
     const before = PATHS.map((_, index) => (index === 11 ? `${ORIGINAL_VALUE}pool = 9\r\n` : ORIGINAL_VALUE));
@@ -111,7 +110,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).click();
     expect(await readValues(PATHS)).toEqual(before.map((value) => value.replace('db-7', 'db-8')));
     expect(await suite.other.run('result = len({zk.exists(path).mzxid for path in args})', PATHS)).toBe(1);
-    await dialog.getByLabel('Type “config” to confirm').fill('config');
     await dialog.getByRole('button', { name: /^Undo [\d,]+ change/ }).click();
     await retryUntilPasses(async () => expect(await readValues(PATHS)).toEqual(before));
   });

@@ -12,6 +12,7 @@ import {
   getActivityRows,
   getDifferenceRow,
   getJobTab,
+  getReview,
   toggleReviewRow,
   openActivity,
   waitForJobAndOpenDetail,
@@ -110,6 +111,46 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     expect(await readValue('/busy-b/flag')).toBe('on');
   });
 
+  test('compares and restores one subtree of an export of /, on production without a typed name', async () => {
+    const { other } = suite;
+    await createTree('/nightly', 2);
+    const { page, app } = await suite.open(undefined, { environment: 'production' }, { width: 1000, height: 700 });
+    const file = join(app.home, 'orders-2027-01-09.jsonl.gz');
+    await startExport(page, '/', file);
+    await waitForJobAndOpenDetail(page, 'Export');
+    for (const name of ['database', 'limits']) await other.set(`/nightly/${name}/n-1`, 'changed');
+    await other.set('/nightly/database/n-0', 'changed');
+
+    const dialog = page.getByRole('dialog');
+    await clickTreeRowMenuItem(page, '/nightly', 'Compare with…');
+    await selectDropdownOption(dialog, 'Compare with', 'File');
+    await dialog.getByLabel('File on this machine').fill(file);
+    await dialog.getByText('Only the subtree /nightly of the export is used.').waitFor();
+    await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
+    await getJobTab(page, 'Compare').getByText('3 differences').waitFor();
+    await captureScreenshotVariants(app, page, 'subtree-compare');
+    expect(await findAxeViolations(page)).toEqual([]);
+
+    await clickTreeRowMenuItem(page, '/nightly', 'Import here…');
+    await dialog.getByLabel('File on this machine').fill(file);
+    await dialog.getByText('Only the subtree /nightly of the export is used.').waitFor();
+    await captureScreenshotVariants(app, page, 'subtree-import');
+    await dialog.getByRole('button', { name: 'Choose subtree' }).click();
+    await dialog.getByLabel('Subtree of the export').fill('/nightly/database');
+    await dialog.getByRole('button', { name: 'Original path: /nightly/database' }).waitFor();
+    await captureScreenshotVariants(app, page, 'subtree-choice');
+    await dialog.getByRole('button', { name: 'Original path: /nightly/database' }).click();
+    await dialog.getByRole('button', { name: 'Preview' }).click();
+
+    const apply = getReview(page).getByRole('button', { name: 'Import 2 znodes' });
+    await apply.waitFor();
+    await captureScreenshotVariants(app, page, 'subtree-review');
+    await apply.click();
+    await waitForJobAndOpenDetail(page, 'Import');
+    expect(await readValue('/nightly/database/n-1')).toBe('value 1');
+    expect(await readValue('/nightly/limits/n-1')).toBe('changed');
+  });
+
   test('keeps a sequence counter from the footer, if the copy would leave it lower', async () => {
     const { other } = suite;
     await other.create('/counted-a/jobs/first', '', { makepath: true });
@@ -173,13 +214,13 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     await captureScreenshotVariants(app, page, 'compare-split');
     expect(await findAxeViolations(page)).toEqual([]);
     await chooseCopyTarget(page, 'prod');
-    expect(await compare.getByRole('button', { name: 'Copy 3 znodes' }).isDisabled()).toBe(true);
-    await compare.getByLabel(/^Type “config” to confirm/).fill('config');
+    const copy = compare.getByRole('button', { name: 'Copy 3 znodes' });
+    await copy.click({ trial: true });
     await captureScreenshot(page, 'compare-copy');
-    // A repeated Enter in the confirmation field must not start a second job.
-    await compare.getByLabel(/^Type “config” to confirm/).evaluate((field) => {
-      for (const repeat of [false, true])
-        field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', repeat, bubbles: true }));
+    // A repeated click must not start a second job.
+    await copy.evaluate((button: HTMLElement) => {
+      button.click();
+      button.click();
     });
     await waitForJobAndOpenDetail(page, 'Copy');
     const jobs = await api.call('jobs.list', {});

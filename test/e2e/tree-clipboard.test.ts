@@ -8,7 +8,7 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations, findLowContrastTexts } from './support/accessibility.ts';
-import { getReview } from './support/activity.ts';
+import { getActivityRows, getReview, openActivity } from './support/activity.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
@@ -298,11 +298,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the clipb
     await getTreeRow(page, '/').hover();
     await waitForLabel('Copy 2 znodes');
     await page.mouse.up();
-    await getReview(page).getByRole('textbox', { name: /live/ }).fill('/');
     await confirm(page, 'Copy 2 znodes');
     await expectSelected(page, ['/a', '/b']);
 
-    // A move out of production needs the typed name too.
+    // A move out of production deletes there, so it needs the typed name.
     await select(page, '/a');
     await clickTreeRowMenuItem(page, '/a', 'Cut');
     await getTab('orders').click();
@@ -310,6 +309,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the clipb
     await getReview(page).getByRole('textbox', { name: /live/ }).fill('a');
     await confirm(page, 'Move 1 znode');
     await expectChildren('/drag/to', ['a', 'inner', 'lock']);
+
+    await openActivity(page);
+    await getActivityRows(page, 'Move').first().getByRole('button', { name: 'Undo…' }).click();
+    for (const text of ['Recreate on live', 'Delete on orders'])
+      await page.getByRole('dialog').getByText(text).waitFor();
+    await captureScreenshotVariants(app, page, 'undo-between-ensembles');
+    await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
 
     await getTab('live').click();
     // The rows move up when the moved znode disappears, so a click before that could hit the next row.

@@ -135,7 +135,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the setti
 
     await chooseCopyTarget(page, '/prod');
     await compare.getByRole('checkbox', { name: 'Select all differences' }).click();
-    await compare.getByLabel(/^Type “prod” to confirm/).fill('prod');
     await getDifferenceRow(page, 'cache.pool').click();
     await compare.locator('.view-line', { hasText: 'pool' }).waitFor();
     await captureScreenshotVariants(app, page, 'fields-expected');
@@ -150,10 +149,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the setti
 
     await openActivity(page);
     await getActivityRows(page, 'Copy').getByRole('button', { name: 'Undo…' }).click();
-    await page
-      .getByRole('dialog')
-      .getByLabel(/^Type “prod” to confirm/)
-      .fill('prod');
     await getDifferenceRow(page, 'retry.max').getByText('5', { exact: true }).click();
     await page.getByRole('dialog').locator('.editor.modified .view-line', { hasText: 'max: 3' }).waitFor();
     await captureScreenshotVariants(app, page, 'fields-undo');

@@ -118,10 +118,8 @@ export function listWriteScreens(isProduction: boolean): Screens {
       fill('Path', '/copied'),
       clickButton('Preview'),
       waitForVisibleText('Copy 2 znodes'),
-      ...prompt,
     ],
     undo: [
-      ...confirm('copied'),
       clickButton('Copy 2 znodes'),
       ({ page }) => page.getByRole('button', { name: 'Copy 2 znodes' }).waitFor({ state: 'detached' }),
       runCommand('Show Activity'),

@@ -90,6 +90,20 @@ describe('a move between ensembles whose source connection now leads to the targ
     expect(readValues()).toEqual([undefined, 'only']);
   });
 
+  test('has a preview that names the connection of each row', async () => {
+    const { window, profileId, targetId, repair } = await migrate('window');
+    await repair();
+    const { connectionId } = await window.call('connections.open', { profileId });
+    const [source, target] = (await window.listChanges()).get(await findNewestId())!;
+
+    const laterSides = [{ connectionId: targetId, operationId: target!.operationId }];
+    const request = { connectionId, operationId: source.operationId, laterSides, indexes: null };
+    expect((await window.call('history.previewUndo', { ...request, conflicts: 'leave' })).items).toMatchObject([
+      { action: 'create', connectionId },
+      { action: 'remove', connectionId: targetId },
+    ]);
+  });
+
   test.each(['window', 'command'] as const)(
     'made in the %s is undone if it leads to an alias of the source',
     async (route) => {

@@ -344,8 +344,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     expect((await type('undo')).error).toContain('no changes to undo');
   });
 
-  test("does not overwrite another client's change made after a read, a prompt, a preview or a write", async () => {
-    const { ok, type, ids } = await open({ environment: 'production' });
+  async function openProduction() {
+    const opened = await open({ environment: 'production' });
+    const { ids } = opened;
     // Remove the production label after the test. Otherwise all other connections to this server would count as
     // production too.
     onTestFinished(async () => {
@@ -356,6 +357,29 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
         createProfileDraft(group.connectString, { id: profileId, name: 'former production' }),
       );
     });
+    return opened;
+  }
+
+  test('on production, a subtree command needs the name only if it deletes, changes an ACL or is large', async () => {
+    const { type } = await openProduction();
+    await other.ok('create -p /typed/a/x; create /typed/large');
+    await other.ok(Array.from({ length: 50 }, (_, at) => `create /typed/large/n${at}`).join('; '));
+    const expectName = async (line: string, name: string): Promise<void> => {
+      expect((await type(line, 'y')).error, line).toBe('Nothing was written.');
+      expect((await type(line, name)).error, line).toBeNull();
+    };
+
+    expect((await type('cp -r /typed/a /typed/b', 'y')).error).toBeNull();
+    await other.ok('create /typed/b/extra');
+    await expectName('mirror /typed/a /typed/b', 'b');
+    await other.ok('setAcl /typed/a/x world:anyone:rwa');
+    await expectName('cp -r -f /typed/a /typed/b', 'b');
+    await expectName('mv /typed/b /typed/c', 'c');
+    await expectName('cp -r /typed/large /typed/d', 'd');
+  });
+
+  test("does not overwrite another client's change made after a read, a prompt, a preview or a write", async () => {
+    const { ok, type } = await openProduction();
     await ok('create -p /v/a old; create /v/b; get /v/a');
     await other.ok('set /v/a theirs');
     expect((await type('set /v/a mine')).notes).toMatch(

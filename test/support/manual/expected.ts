@@ -35,6 +35,7 @@ export interface SkippedManualCommand {
 
 const IMPORT_CONNECTIONS_COMMAND = 'zooscope connections import saved.json';
 const EXPORT_COMMAND = 'zooscope export zk1 /app -o app.jsonl';
+const EXPORT_ALL_COMMAND = 'zooscope export zk1 / -o nightly.jsonl.gz';
 const EXPORT_FOLDER_COMMAND = 'zooscope export zk1 /app --format dir -o zk-config/app';
 const WRITE_CONFIG_FILE_COMMAND = "printf 'server: {port: 8080}\\nhosts: [a, b]\\npin: 010\\n' > application.yml";
 const IMPORT_CONFIG_FILE_COMMAND = `${WRITE_CONFIG_FILE_COMMAND}; zooscope import application.yml 127.0.0.1:2181 /config/shop --format yaml -p`;
@@ -244,6 +245,13 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope copy zk9': {},
   'zooscope copy zk9 /stage/db/host': { exitCode: 3 },
   'zooscope export zk1 /app -o app-backup.jsonl.gz': { says: /\d written/ },
+  [EXPORT_ALL_COMMAND]: { says: /\d written/ },
+  'zooscope diff nightly.jsonl.gz': { given: `${EXPORT_ALL_COMMAND} --overwrite-file`, says: /\d identical/ },
+  'zooscope import nightly.jsonl.gz': {
+    given: `${EXPORT_ALL_COMMAND} --overwrite-file; zooscope set zk1 /app/config broken`,
+    check: 'zooscope sh zk1 get /app/config',
+    says: /1 updated.*"port": 8080/s,
+  },
   'zooscope export zk1 /billing': {
     given: "zooscope create zk1 /billing/db.yml $'user: app\\npassword: hunter2\\n' -p",
     check: 'cat billing.jsonl',

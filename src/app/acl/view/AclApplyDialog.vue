@@ -5,7 +5,6 @@
  */
 import { computed, ref } from 'vue';
 import { risksLockout } from '#core/model/acl-change.ts';
-import { getZnodeName } from '#core/model/znode-path.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { sumZnodeCounts, type AssessedAclChange } from './stores/acl-preview.ts';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
@@ -14,7 +13,7 @@ import AclWarnings from './AclWarnings.vue';
 import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '../../history/view/HistorySpaceWarning.vue';
-import { getProductionConfirmation, getWriteUnlock } from '../../connections/view/stores/connections.ts';
+import { getJobConfirmation, getWriteUnlock } from '../../connections/view/stores/connections.ts';
 import NewPasswordNotes from './NewPasswordNotes.vue';
 import type { Acl } from '#core/model/acl.ts';
 
@@ -43,7 +42,7 @@ const locksOut = computed(() => changes.some(({ assessment }) => risksLockout(as
     :action="() => emit('confirm')"
     :danger="access.production || locksOut"
     :disabled="locksOut && !lockoutAccepted"
-    :confirmation="getProductionConfirmation(connectionId, getZnodeName(path) || '/')"
+    :confirmation="getJobConfirmation(connectionId, path, { changesAcl: true })"
     @close="emit('close')"
   >
     <AclWarnings :changes="changes" />

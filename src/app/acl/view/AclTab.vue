@@ -47,8 +47,7 @@ import { useNewPasswordsStore } from './stores/new-passwords.ts';
 import { useLoginQuestionsStore } from './stores/login-questions.ts';
 import { findLoginOffer, type LoginOffer } from './login-offer.ts';
 import { useApplySubtreeAcl } from './use-apply-subtree-acl.ts';
-import { getProductionConfirmation } from '../../connections/view/stores/connections.ts';
-import { getZnodeName } from '#core/model/znode-path.ts';
+import { getJobConfirmation } from '../../connections/view/stores/connections.ts';
 
 const { connectionId, path, access, gone } = defineProps<{
   connectionId: string;
@@ -339,7 +338,7 @@ useNodeSaveAction({
       :is-risky="isRisky"
       :login="loginOffer"
       :disabled="descendantCount === null"
-      :confirmation="descendantCount ? getProductionConfirmation(connectionId, getZnodeName(path) || '/') : undefined"
+      :confirmation="descendantCount ? getJobConfirmation(connectionId, path, { changesAcl: true }) : undefined"
       @save="write"
       @back="isReviewing = false"
     >

@@ -180,6 +180,8 @@ async function previewSides(deps: HistoryDeps, request: UndoRequest, signal: Can
   const sides = await resolveUndoRequest(deps, request);
   const moves = createMoveLookup(deps, sides);
 
+  const isOneConnection = sides.every(({ connection }) => connection === sides[0].connection);
+
   const previews: UndoPreview[] = [];
   for (const [at, { operation, connection }] of sides.entries()) {
     const { identities, juteMaxBuffer } = await createJobSessionProvider(deps, connection);
@@ -194,9 +196,10 @@ async function previewSides(deps: HistoryDeps, request: UndoRequest, signal: Can
       earlierSide,
     };
     const selection = { operationId: operation.operationId, indexes: at === 0 ? request.indexes : null };
-    previews.push(await previewUndo(previewDeps, { ...request, ...selection }, signal));
+    const preview = await previewUndo(previewDeps, { ...request, ...selection }, signal);
+    const place = isOneConnection ? {} : { connectionId: connection.id };
+    previews.push({ ...preview, items: preview.items.map((item) => ({ ...item, ...place })) });
   }
-  const isOneConnection = sides.every(({ connection }) => connection === sides[0].connection);
   return previews.reduce((first, second) => joinPreviews(first, second, isOneConnection));
 }
 

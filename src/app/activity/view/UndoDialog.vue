@@ -2,16 +2,11 @@
 /** Previews an undo, and asks how to handle znodes that have changed since the operation. */
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { HazardKind } from '#core/model/hazards.ts';
-import { getZnodeName } from '#core/model/znode-path.ts';
+import type { JobEffects } from '#core/model/typed-name.ts';
 import { formatPathsInText } from '#core/values/readable-names.ts';
 import type { Failure } from '../../shared/contract/shapes.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import {
-  getProductionConfirmation,
-  useConnectionsStore,
-  getWriteUnlock,
-  MAX_VALUES_WITHOUT_NAME,
-} from '../../connections/view/stores/connections.ts';
+import { getJobConfirmation, useConnectionsStore, getWriteUnlock } from '../../connections/view/stores/connections.ts';
 import { hasSkippedEntries, isStrictUndo, UNDO_ACL_HAZARDS, type UndoRequest } from '../../history/contract/history.ts';
 import { useHistoryStore, type HistoryOperation, type UndoPreview } from '../../history/view/stores/history.ts';
 import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
@@ -35,6 +30,7 @@ import {
   describeRecreation,
   describeSubstitutes,
   describeUndo,
+  describeUndoEffects,
   findAclConsent,
   isAlreadyReverted,
   listUndoWarnings,
@@ -68,7 +64,6 @@ const workbench = useWorkbenchStore();
 const jobs = useJobsStore();
 
 const conflicts = ref<'leave' | 'overwrite'>('leave');
-const name = computed(() => getZnodeName(operation.path) || '/');
 /** The path of a move's operation is the common ancestor of both sides, which is not what was moved. */
 const moveJob = computed(() => (operation.job === 'move' ? jobs.byId.get(operation.jobId ?? '') : undefined));
 const connection = computed(() => connections.byId.get(connectionId));
@@ -94,12 +89,14 @@ const nodeCount = computed(() => preview.value?.total ?? indexes?.length ?? oper
 const changeCount = computed(() => (preview.value ? countUndoChanges(preview.value) : nodeCount.value));
 const onlyMarks = computed(() => preview.value !== null && isAlreadyReverted(preview.value));
 const isBlocked = computed(() => preview.value !== null && changeCount.value === 0 && !onlyMarks.value);
-/** An undo needs the typed name in production only if the change itself did. The rename of a leaf has two znodes. */
-const maxNodesWithoutName = operation.kind === 'setData' ? MAX_VALUES_WITHOUT_NAME : operation.renamedTo ? 2 : 1;
+/** The undo of a single save or deletion is no job. The rename of a leaf has two znodes. */
+const isSingleChange = computed(() => nodeCount.value <= (operation.renamedTo ? 2 : 1));
+/** It outlasts the preview, so that the user need not type the name again after a tick. */
+const effects = computed((last?: JobEffects) => (preview.value ? describeUndoEffects(preview.value) : (last ?? {})));
 const confirmation = computed(() =>
-  nodeCount.value > maxNodesWithoutName && changeCount.value > 0
-    ? connectionIds.value.map((id) => getProductionConfirmation(id, name.value)).find((each) => each !== undefined)
-    : undefined,
+  connectionIds.value
+    .map((id) => (isSingleChange.value ? undefined : getJobConfirmation(id, operation.path, effects.value)))
+    .find((each) => each !== undefined),
 );
 const unlock = computed(() => {
   const unlocks = connectionIds.value.flatMap((id) => getWriteUnlock(id) ?? []);
@@ -110,8 +107,11 @@ const needsCounterChoice = computed(
   () => preview.value?.counterSteps !== undefined && counterChoice.value === 'undecided',
 );
 const needsTableConsent = computed(() => preview.value?.unequalTables !== undefined && !isTableChecked.value);
+/** The rows load after the preview. */
+const listedPreview = shallowRef<UndoPreview>();
+const isShown = computed(() => preview.value === listedPreview.value);
 const canUndo = computed(
-  () => preview.value !== null && !isBlocked.value && !needsCounterChoice.value && !needsTableConsent.value,
+  () => isShown.value && !isBlocked.value && !needsCounterChoice.value && !needsTableConsent.value,
 );
 
 const verb = computed(() => getUndoVerb(operation));
@@ -182,7 +182,7 @@ async function undo(): Promise<void> {
     :persistent="false"
     :title="title"
     :width="800"
-    :can-confirm="preview !== null && targetMismatch === null"
+    :can-confirm="(isShown || isBlocked) && targetMismatch === null"
     :submit="submitLabel"
     :unlock="isBlocked ? undefined : unlock"
     :action="isBlocked ? skip : undo"
@@ -214,7 +214,7 @@ async function undo(): Promise<void> {
       <ErrorNote :failure="targetMismatch" />
       <Checkbox v-model="confirmTarget" :label="t('history.confirmTarget', { servers })" />
     </template>
-    <UndoPreviewList v-if="preview" :connection-id="connectionId" :preview="preview" />
+    <UndoPreviewList v-if="preview" :connection-id="connectionId" :preview="preview" @listed="listedPreview = $event" />
     <ErrorNote v-else-if="previewFailure" :failure="previewFailure" :title="t('history.previewFailed')" />
     <LoadingIndicator v-else-if="!targetMismatch || confirmTarget" class="loading" />
     <HistorySpaceWarning v-if="preview" :bytes="preview.undoBytes" :undoes="operation.operationId" />

@@ -3,28 +3,37 @@
 import { computed, defineAsyncComponent, watch } from 'vue';
 import { comparePathsNaturally } from '#core/model/natural-order.ts';
 import type { PreviewedChange } from '../../compare/view/previewed-changes.ts';
+import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import type { UndoPreview } from '../../history/view/stores/history.ts';
 import { useZnodeJobResultFormatter } from '../../jobs/view/use-znode-job-result-formatter.ts';
 import { runTimeSlicedTask } from '../../shared/view/base/time-slicing.ts';
 import { useRequest } from '../../shared/view/base/use-request.ts';
+import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import { getVirtualTablePx } from '../../shared/view/components/patterns/table-rows.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 
 type UndoChange = UndoPreview['items'][number] & PreviewedChange;
 
-const ChangePreview = defineAsyncComponent(() => import('../../compare/view/ChangePreview.vue'));
+const loadChangePreview = () => import('../../compare/view/ChangePreview.vue');
+const ChangePreview = defineAsyncComponent(loadChangePreview);
 const MAX_ROWS_WITHOUT_DIFF = 6;
 const TONES: Partial<Record<string, string>> = { remove: 'text-danger', fail: 'text-danger', leave: 'text-warning' };
 
 const { preview } = defineProps<{ connectionId: string; preview: UndoPreview }>();
+const emit = defineEmits<{ listed: [preview: UndoPreview] }>();
 const { t } = useText();
+const connections = useConnectionsStore();
 const { number } = useFormat();
 const describeItem = useZnodeJobResultFormatter();
-const { result: changes, load } = useRequest<UndoChange[]>();
+const { result: changes, failure, load } = useRequest<UndoChange[]>();
 
 async function listChanges(): Promise<UndoChange[]> {
-  const listSettings = (await import('../../compare/view/previewed-changes.ts')).createSettingsLister();
+  const [{ createSettingsLister }] = await Promise.all([
+    import('../../compare/view/previewed-changes.ts'),
+    loadChangePreview(),
+  ]);
+  const listSettings = createSettingsLister();
   const items = preview.items.toSorted(
     (a, b) => Number(b.reason !== null) - Number(a.reason !== null) || comparePathsNaturally(a.path, b.path),
   );
@@ -42,13 +51,17 @@ async function listChanges(): Promise<UndoChange[]> {
 }
 watch(
   () => preview,
-  () => load(listChanges),
+  async (listed) => {
+    if (await load(listChanges)) emit('listed', listed);
+  },
   { immediate: true },
 );
 
 function describe(change: PreviewedChange) {
-  const { action, reason } = change as UndoChange;
-  const text = t(`history.previewActions.${action}`);
+  const { action, reason, connectionId } = change as UndoChange;
+  const verb = t(`history.previewActions.${action}`);
+  const connection = connections.byId.get(connectionId ?? '')?.name;
+  const text = connection === undefined ? verb : t('history.previewActionOn', { action: verb, connection });
   // The dialog explains this reason once, above the list.
   const notes = reason === 'onlyCopy' ? '' : describeItem({ action, reason, differences: [], message: null });
   return { text: notes === '' ? text : t('jobReview.effects.withNotes', { text, notes }), tone: TONES[action] ?? '' };
@@ -63,7 +76,8 @@ const height = computed(() => {
 </script>
 
 <template>
-  <div v-if="preview.items.length > 0" class="undo-preview" :style="{ height }">
+  <ErrorNote v-if="failure" :failure="failure" :title="t('history.previewFailed')" />
+  <div v-else-if="preview.items.length > 0" class="undo-preview" :style="{ height }">
     <ChangePreview v-if="changes" :connection-id="connectionId" :changes="changes" :describe="describe" />
   </div>
   <p v-if="preview.total > preview.items.length" class="text-note">

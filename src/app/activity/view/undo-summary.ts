@@ -1,5 +1,6 @@
 /** Says what an undo will do, from its preview. */
 
+import type { JobEffects } from '#core/model/typed-name.ts';
 import { formatPathsInText } from '#core/values/readable-names.ts';
 import {
   hasExposedValues,
@@ -22,6 +23,16 @@ const isComplete = ({ items, total }: UndoPreview): boolean => items.length === 
 /** Returns the number of changes to revert, without those that the preview found to be skipped or unnecessary. */
 export const countUndoChanges = ({ items, total }: UndoPreview): number =>
   total - items.filter((item) => isSkippedItem(item) || item.action === 'same').length;
+
+export function describeUndoEffects(preview: UndoPreview): JobEffects {
+  const { items } = preview;
+  return {
+    writes: countUndoChanges(preview),
+    // An entry that the preview has not checked may be a deletion.
+    deletes: !isComplete(preview) || items.some(({ action }) => action === 'remove'),
+    changesAcl: items.some(({ action, isAclOnly }) => action === 'change' && isAclOnly),
+  };
+}
 
 /** Whether every znode is in its old state already, so that the undo only marks the change as undone. */
 export const isAlreadyReverted = (preview: UndoPreview): boolean =>

@@ -52,7 +52,6 @@ export function useCompareCopy({ differences, spec, isCurrent, refresh }: Compar
     planning,
     selected: computed(() => new Set(planning.plan.value?.rows.filter(isSelectable).map(({ path }) => path))),
     isReady: () => planning.isReady.value && isCurrent(),
-    copiesOnlySettings: () => listChecked().every(({ kind }) => kind === 'setting'),
     refresh,
     onStarted() {
       list.clear();

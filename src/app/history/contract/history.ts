@@ -149,6 +149,8 @@ export const UndoPreview = v.object({
       /** The znode now and after its write. It is absent beyond a total size, and if either state is unknown. */
       values: v.optional(v.object({ a: v.nullable(TransferZnodeDetails), b: v.nullable(TransferZnodeDetails) })),
       isAclOnly: v.optional(v.literal(true)),
+      /** It is set only if the undo writes on several connections. */
+      connectionId: v.optional(v.string()),
     }),
   ),
   /** The number of entries that are not undone yet, including those that are not in `items`. */

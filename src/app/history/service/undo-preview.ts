@@ -47,13 +47,14 @@ function toItems(steps: readonly UndoStep[]): UndoPreview['items'] {
   let room = MAX_SHOWN_BYTES;
   return steps.map((step) => {
     const { planned, entry, current, outcome } = step;
-    const item = { index: planned.index, path: entry.path, action: outcome.action, reason: outcome.reason };
+    const part = entry.action === 'setAcl' && current !== null && isUndoWrite(step) ? { isAclOnly: true as const } : {};
+    const item = { index: planned.index, path: entry.path, action: outcome.action, reason: outcome.reason, ...part };
     const values = isUndoWrite(step) ? predictValues(step) : undefined;
     const bytes = (values?.a?.data?.length ?? 0) + (values?.b?.data?.length ?? 0);
     if (values === undefined || bytes > room) return item;
 
     room -= bytes;
-    return { ...item, values, ...(entry.action === 'setAcl' && current !== null && { isAclOnly: true }) };
+    return { ...item, values };
   });
 }
 

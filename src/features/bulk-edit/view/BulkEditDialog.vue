@@ -4,7 +4,7 @@
  * change, and only those changes are written.
  *
  * If another client modifies a znode after the preview, the user sees the new diff before that znode is written. On a
- * production connection, the user must confirm by typing the connection name.
+ * production connection, a change of ACLs or of many values needs the connection's name.
  */
 import { computed, watch } from 'vue';
 import { comparePathsNaturally } from '#core/model/natural-order.ts';
@@ -24,7 +24,7 @@ import { isPreviewOfChangedZnode, type NodeChangePreview, type SkippedNodePrevie
 import ChangePreview from '#app/compare/view/ChangePreview.vue';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
-import { getProductionConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
+import { getJobConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 
 const {
   connectionId,
@@ -136,7 +136,7 @@ async function apply(closing: AbortSignal): Promise<boolean> {
     :unlock="getWriteUnlock(connectionId)"
     :action="apply"
     :disabled="!canApply"
-    :confirmation="getProductionConfirmation(connectionId)"
+    :confirmation="getJobConfirmation(connectionId, '/', { writes: includedNodes.length, changesAcl: of === 'acls' })"
     @close="emit('close')"
   >
     <p v-if="selectedCount > MAX_BULK_EDIT_NODES" role="alert">{{ count('bulkEdit.tooMany', MAX_BULK_EDIT_NODES) }}</p>

@@ -6,7 +6,7 @@
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
-import { getProductionConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
+import { getJobConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 import JobFilter from '#app/jobs/view/JobFilter.vue';
 import { parseJobRateLimit } from '#app/jobs/view/read-rate.ts';
 import { isSavingDecided, type SavingChoice } from '#app/jobs/view/saving-choice.ts';
@@ -15,6 +15,7 @@ import { isJobActive, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useJobOutcomeReporter } from '#app/jobs/view/use-job-outcome-reporter.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import ConnectionBadge from '#app/connections/view/ConnectionBadge.vue';
+import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import NodeName from '#app/shared/view/components/base/NodeName.vue';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
@@ -60,7 +61,9 @@ const preview = computed(() => jobs.byId.get(previewId.value));
 const deletions = computed(() => preview.value?.counts.remove ?? 0);
 const hasWork = computed(() => preview.value?.state === 'done' && deletions.value > 0);
 /** The question is withdrawn between two previews, so each preview needs its own answer. */
-const confirmation = computed(() => (hasWork.value ? getProductionConfirmation(connectionId, name.value) : undefined));
+const confirmation = computed(() =>
+  hasWork.value ? getJobConfirmation(connectionId, path, { deletes: true }) : undefined,
+);
 const step = computed(() =>
   previewed.value === null
     ? { submit: t('jobs.form.start.preview'), action: startPreview, disabled: spec.value === null, width: 620 }
@@ -121,7 +124,19 @@ function chooseSaving(choice: SavingChoice): void {
   void startPreview();
 }
 
+/** The checkbox stays while it is checked, although that preview skips nothing. */
+const offersEntriesInUse = computed(
+  () => form.value.includeInUse || preview.value?.warnings?.some(({ kind }) => kind === 'inUseSkipped') === true,
+);
+
+function includeEntriesInUse(isIncluded: boolean): void {
+  form.value.includeInUse = isIncluded;
+  discardPreview();
+  void startPreview();
+}
+
 function returnToForm(): void {
+  form.value.includeInUse = false;
   saving.value = 'default';
   discardPreview();
 }
@@ -161,6 +176,12 @@ if (filter === undefined) void startPreview();
         :large-value-bytes="preview?.largeValueBytes"
         offers-no-archive
         @update:model-value="chooseSaving"
+      />
+      <Checkbox
+        v-if="offersEntriesInUse"
+        :model-value="form.includeInUse"
+        :label="t('transfer.matches.includeInUse')"
+        @update:model-value="includeEntriesInUse"
       />
       <DeletionPreviewPane v-if="preview" :job="preview" :no-archive="noArchive" />
     </div>

@@ -20,7 +20,6 @@ const { t } = useText();
     :problem="parseKeepNewest(form.keepNewest) === null ? t('transfer.matches.keepNewestInvalid') : undefined"
   />
   <Checkbox v-model="form.ephemerals" :label="t('transfer.matches.ephemerals')" />
-  <Checkbox v-model="form.includeInUse" :label="t('transfer.matches.includeInUse')" />
 </template>
 
 <style scoped>

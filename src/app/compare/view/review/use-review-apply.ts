@@ -2,23 +2,16 @@
 
 import { computed, onScopeDispose, ref, type Ref } from 'vue';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
-import { getZnodeName } from '#core/model/znode-path.ts';
-import {
-  getProductionConfirmation,
-  useConnectionsStore,
-  getWriteUnlock,
-  MAX_VALUES_WITHOUT_NAME,
-} from '#app/connections/view/stores/connections.ts';
+import type { JobEffects } from '#core/model/typed-name.ts';
+import { getJobConfirmation, useConnectionsStore, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 import { useJobsStore, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
 import { useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-outcome-reporter.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { findAtomicityObstacle, isSelectable, planReviewedJob } from './review-selection.ts';
-import { getReviewKind } from './review-text.ts';
+import { isUndoable } from './review-text.ts';
 import type { ReviewRequest } from '#app/jobs/view/stores/reviews.ts';
 import type { FinishedPreview, SelectionPlan } from './use-selection-plan.ts';
 import { useTypedConfirmation } from '#app/shared/view/components/base/use-typed-confirmation.ts';
-import { isRestoreJobSpec } from '#app/jobs/view/job-display.ts';
-import { isUncomparedKind } from '#core/model/job-warnings.ts';
 
 /** The review stays open until an atomic job of at most this size ends, so that a refusal keeps the user's choices. */
 const MAX_NODES_TO_AWAIT = 2_000;
@@ -32,52 +25,38 @@ interface PreviewState {
   /** Whether the preview is that of the current request and selection, and nothing holds it back. */
   readonly isReady: () => boolean;
   readonly planning: Pick<SelectionPlan, 'isMerged' | 'verify'>;
-  readonly copiesOnlySettings?: () => boolean;
   readonly refresh: () => Promise<void>;
   readonly onStarted: () => void;
 }
 
-/**
- * A restore or a copy of settings that only changes a few values is no riskier than Save all. All rows count, whether
- * selected or not, so that the field for the name does not appear under the pointer.
- */
-function changesFewValues({ preview, copiesOnlySettings }: PreviewState): boolean {
-  if (preview.value === null) return false;
-  const { work, job, isCut, rows } = preview.value;
-  const writes = rows.filter(isSelectable);
-  return (
-    (isRestoreJobSpec(work) || copiesOnlySettings?.() === true) &&
-    !isCut &&
-    !work.keepCounters &&
-    !job.hazards?.length &&
-    (job.warnings ?? []).every(({ kind }) => isUncomparedKind(kind) || kind === 'lacksUnreadable') &&
-    writes.length <= MAX_VALUES_WITHOUT_NAME &&
-    writes.every(({ action, review }) => action === 'change' && review?.acl === undefined)
-  );
-}
+type SelectionSummary = ReturnType<typeof useSelectionSummary>;
 
-/** A copy of one leaf to a new path is no riskier than creating a znode, unless the review warns of something. */
-function copiesOneLeaf({ preview }: PreviewState): boolean {
-  if (preview.value === null) return false;
-  const { work, job, rows } = preview.value;
-  const createsOneZnode = rows.length === 1 && rows[0]?.action === 'create' && job.counts.same === 0;
-  const hasWarning = Boolean(
-    job.warnings?.length || job.hazards?.length || job.denials?.length || job.counters?.behind.count,
-  );
-  return getReviewKind(work) === 'copy' && createsOneZnode && !hasWarning && !work.keepCounters;
+function describeEffects({ job, work }: FinishedPreview, { rows, counts }: SelectionSummary): JobEffects {
+  const { writes, deletions, counters } = counts.value;
+  return {
+    writes: writes + deletions + counters,
+    deletes: work.kind === 'move' || deletions > 0,
+    changesAcl: rows.value.some(({ action, review }) => action === 'change' && review?.acl !== undefined),
+    // No undo can lower the counter of an existing znode again.
+    isIrreversible: !isUndoable(job, rows.value) || (work.keepCounters === true && counters > 0),
+  };
 }
 
 /** Checks the connections that a job writes to. A move also writes to its source. */
-function useWriteConsent(state: PreviewState) {
+function useWriteConsent(state: PreviewState, summary: SelectionSummary) {
   const connections = useConnectionsStore();
   const sides = computed(() => {
     const work = state.request()?.work;
     if (work === undefined) return [];
     return work.kind === 'move' ? [work, work.from] : [work];
   });
+  // The answer outlasts a refresh, so that the user need not type the name again.
+  const effects = computed((last?: JobEffects) =>
+    state.preview.value === null ? (last ?? {}) : describeEffects(state.preview.value, summary),
+  );
   const confirmation = computed(() =>
-    (changesFewValues(state) || copiesOneLeaf(state) ? [] : sides.value)
-      .map(({ connectionId, path }) => getProductionConfirmation(connectionId, getZnodeName(path) || '/'))
+    sides.value
+      .map(({ connectionId, path }) => getJobConfirmation(connectionId, path, effects.value))
       .find((each) => each !== undefined),
   );
   const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation.value);
@@ -138,8 +117,8 @@ export function useReviewApply(state: PreviewState) {
   const jobs = useJobsStore();
   const reportOutcome = useJobOutcomeReporter();
   const { busy, failure, attempt } = useRequest();
-  const consent = useWriteConsent(state);
   const summary = useSelectionSummary(state);
+  const consent = useWriteConsent(state, summary);
   const hasWork = computed(
     () => state.preview.value?.job.state === 'done' && Object.values(summary.counts.value).some((n) => n > 0),
   );

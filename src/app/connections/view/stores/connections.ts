@@ -5,6 +5,7 @@
 
 import { defineStore } from 'pinia';
 import { computed, markRaw, shallowReactive, shallowRef, toRaw, watch, type Ref, nextTick } from 'vue';
+import { chooseTypedName, type JobEffects } from '#core/model/typed-name.ts';
 import {
   type ConnectionState,
   type SessionCloseImpact,
@@ -282,17 +283,23 @@ export const useConnectionsStore = defineStore('connections', () => {
   };
 });
 
-/** A change to more values than this is a bulk change, which needs the typed name. */
-export const MAX_VALUES_WITHOUT_NAME = 10;
-
 /**
- * Returns the name that the user must type before a write, or undefined outside production.
+ * Returns the name that the user must type before an action that always needs one, or undefined outside production.
  *
  * @param name The znode's name. By default, the user types the name of the connection.
  */
 export function getProductionConfirmation(connectionId: string, name?: string): NameToConfirm | undefined {
   const state = useConnectionsStore().byId.get(connectionId);
   return state?.environment === 'production' ? { name: name ?? state.name, connectionName: state.name } : undefined;
+}
+
+/** Returns the name that the user must type before a job at `path`, or undefined if it needs none. */
+export function getJobConfirmation(connectionId: string, path: string, effects: JobEffects): NameToConfirm | undefined {
+  const connectionName = getProductionConfirmation(connectionId)?.connectionName;
+  if (connectionName === undefined) return undefined;
+
+  const name = chooseTypedName(effects, path, connectionName);
+  return name === undefined ? undefined : { name, connectionName };
 }
 
 /** Returns undefined unless the user has to allow writes first. The button that runs it must never be the default. */

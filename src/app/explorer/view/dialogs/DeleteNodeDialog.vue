@@ -41,7 +41,7 @@ import SavingChoiceField from '#app/jobs/view/SavingChoiceField.vue';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
-import { getProductionConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
+import { getJobConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 import TypedConfirmation from '#app/shared/view/components/base/TypedConfirmation.vue';
 import { useTypedConfirmation } from '#app/shared/view/components/base/use-typed-confirmation.ts';
 
@@ -119,7 +119,9 @@ const unlock = computed(() => (hasPlan.value ? getWriteUnlock(connectionId) : un
 const deleteLabel = computed(() => count('node.delete.confirm', preview.value?.nodes ?? 0));
 /** The question is withdrawn between two plans, so each plan needs its own answer. */
 const confirmation = computed(() =>
-  hasPlan.value && !isRestorableLeaf.value ? getProductionConfirmation(connectionId, name.value) : undefined,
+  hasPlan.value && !isRestorableLeaf.value
+    ? getJobConfirmation(connectionId, breaks?.lock ?? path, { deletes: true })
+    : undefined,
 );
 const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation.value);
 const isDecided = computed(() => isSavingDecided(saving.value, preview.value?.largeValueBytes));

@@ -26,7 +26,7 @@ import {
 } from '#app/tree/view/stores/paste.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
-import { getProductionConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
+import { getJobConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 
 const {
   connectionId,
@@ -70,7 +70,7 @@ const canRename = computed(
 /** A leaf needs no name, and a job asks for the name on its review screen. */
 const confirmation = computed(() =>
   preview.value?.isAtomic && preview.value.nodes > 1 && blockedReason.value === null
-    ? getProductionConfirmation(connectionId, oldName)
+    ? getJobConfirmation(connectionId, path, { deletes: true })
     : undefined,
 );
 

@@ -5,13 +5,8 @@
  */
 import { until } from '@vueuse/core';
 import { computed, reactive, ref, useTemplateRef, watch } from 'vue';
-import { getZnodeName } from '#core/model/znode-path.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
-import {
-  getProductionConfirmation,
-  getWriteUnlock,
-  MAX_VALUES_WITHOUT_NAME,
-} from '#app/connections/view/stores/connections.ts';
+import { getJobConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
 import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
@@ -124,7 +119,6 @@ const problems = computed(() => {
   return [...new Map(found.map((problem) => [problem.text, problem])).values()];
 });
 const submit = computed(() => count(isBroken.value ? 'edits.all.applyAnyway' : 'edits.all.apply', edits.value.length));
-const isBulk = computed(() => edits.value.length > MAX_VALUES_WITHOUT_NAME || transactionCount.value > 1);
 
 async function apply(closed: AbortSignal): Promise<boolean> {
   const reviewed = rows.value;
@@ -180,9 +174,7 @@ void load(async () => {
     :busy="busy || isChecking || isSaving"
     :has-warning="isBroken || transactionCount > 1"
     :danger="isBroken"
-    :confirmation="
-      hasConflicts || !isBulk ? undefined : getProductionConfirmation(connectionId, root && (getZnodeName(root) || '/'))
-    "
+    :confirmation="hasConflicts ? undefined : getJobConfirmation(connectionId, root ?? '/', { writes: edits.length })"
     :failure="saveFailure ?? failure"
     :failure-title="({ retrySafe }) => t(retrySafe ? 'edits.all.failed' : 'edits.all.unconfirmed')"
     @close="close"

@@ -22,6 +22,7 @@ import { wrapOutputToIgnorePartialExport } from '#core/transfer/restart-export.t
 import type { TransferZnodeAction, LiveSubtreeRef, SubtreeRef } from '#core/transfer/api.ts';
 import { inferExportCompression } from '#core/transfer/export-compression.ts';
 import { listAcceptedHazards } from '#core/model/hazards.ts';
+import { chooseTypedName } from '#core/model/typed-name.ts';
 import { toRelativePath } from '#core/model/relative-path.ts';
 import { scanForDeletion } from '#app/znodes/service/delete-scan.ts';
 import { isUndeletableSystemPath } from '#app/znodes/service/system-paths.ts';
@@ -118,7 +119,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
   await confirmWrite(call, {
     riskLevel: 'many',
     ...(!noArchive && { record: { bytes: estimateUndoBytes(planned.length, bytes) } }),
-    name: getZnodeName(path) || '/',
+    name: chooseTypedName({ deletes: true }, path, call.session.name),
     what: call.text(ephemerals > 0 ? 'willDeleteEphemerals' : 'willDeleteMany', {
       nodes: planned.length,
       bytes,

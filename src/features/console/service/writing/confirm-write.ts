@@ -25,7 +25,7 @@ interface WriteProposal {
   /** Prints the details of the write. It is not called if the write proceeds without confirmation. */
   readonly preview?: () => void;
   /** On a production connection, the user must type this text to confirm the write, instead of "yes". */
-  readonly name?: string;
+  readonly name?: string | undefined;
   /** The estimated size of the write's record in the undo history, and for an undo the operation that it reverts. */
   readonly record?: { readonly bytes: number; readonly undoes?: string | undefined };
   /** The session to write to, if it is not the console's own. */

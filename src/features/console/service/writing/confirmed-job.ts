@@ -1,10 +1,11 @@
 /** Runs a copy, a move or a recursive ACL change of the console: it shows the plan, asks, and then reports the job. */
 
 import { describeHazardWithAdvice } from '#core/model/hazard-refusal.ts';
-import { failsDryRun, omitRepeatedWarnings, type HazardKind } from '#core/model/hazards.ts';
+import { failsDryRun, limitsUndo, omitRepeatedWarnings, type HazardKind } from '#core/model/hazards.ts';
 import type { JobWarning } from '#core/model/job-warnings.ts';
 import { isWrittenWithoutAcl } from '#core/model/skip-reasons.ts';
-import { findCommonAncestor, getZnodeName } from '#core/model/znode-path.ts';
+import { chooseTypedName, type JobEffects } from '#core/model/typed-name.ts';
+import { findCommonAncestor } from '#core/model/znode-path.ts';
 import type { HazardAnswer, JobNodeResult, JobOptions, JobResult, JobSpec } from '#core/transfer/api.ts';
 import { planAskAndApply, type Consent, type JobPlan } from '#core/transfer/driver.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
@@ -63,6 +64,7 @@ interface ConsolePlan extends JobPlan {
   /** The number of znodes to write. The dry run of a move ends before it would delete the sources. */
   readonly total: number;
   readonly hasWrites: boolean;
+  readonly effects: JobEffects;
   /** Prints the first changes. */
   readonly print: () => void;
 }
@@ -99,7 +101,9 @@ async function planJob(call: CommandInvocation, { work, root, options }: Confirm
   const rows: { path: string; token: string }[] = [];
   const sample: SampledChange[] = [];
   const deletions: SampledChange[] = [];
-  const onItem = ({ action, review, path: relative }: JobNodeResult, path: string): void => {
+  let changesAcl = work.kind === 'setAcl';
+  const onItem = ({ action, review, differences, path: relative }: JobNodeResult, path: string): void => {
+    changesAcl ||= action === 'change' && differences.includes('acl');
     if (review?.token != null) rows.push({ path: relative, token: review.token });
     if ((action === 'create' || action === 'change') && sample.length < MAX_LISTED_PATHS) sample.push({ path, action });
     if (action === 'remove' && deletions.length < MAX_ZNODES_PER_DELETION) deletions.push({ path, action });
@@ -109,12 +113,19 @@ async function planJob(call: CommandInvocation, { work, root, options }: Confirm
   const { create, change, remove } = preview.counts;
   const { advanced = 0, versions = 0 } = preview.counters ?? {};
   const total = create + change + remove;
+  const raisesCounters = work.kind !== 'setAcl' && work.keepCounters === true && advanced + versions > 0;
   return {
     preview,
     hazards: preview.hazards ?? [],
     selection: isReviewed ? { rows, createsAfter: null, atomic: false } : undefined,
     total,
     hasWrites: total + advanced + versions > 0 || work.kind === 'move',
+    effects: {
+      writes: total + advanced + versions,
+      deletes: work.kind === 'move' || remove > 0,
+      changesAcl,
+      isIrreversible: raisesCounters || preview.warnings.some(({ kind }) => limitsUndo(kind)),
+    },
     print() {
       printPathPreview(call, sample, create + change);
       printPathPreview(call, deletions, remove, dryRun ? deletions.length : MAX_LISTED_PATHS);
@@ -146,7 +157,7 @@ async function askAboutPlan(
     what,
     record: { bytes: preview.undoBytes },
     preview: plan.print,
-    ...(riskLevel === 'many' ? { name: getZnodeName(root) || '/' } : {}),
+    name: riskLevel === 'many' ? chooseTypedName(plan.effects, root, session.name) : undefined,
   });
   return wasConfirmed ? 'accept' : null;
 }

@@ -101,6 +101,7 @@ export const historyMessages = {
     leave: 'Skip',
     fail: 'Fail',
   },
+  previewActionOn: '{action} on {connection}',
   previewCut: 'The preview covers {checked} of {total} changes. The remaining changes are checked during the undo.',
   previewFailed: 'Could not preview the undo',
 };

@@ -85,6 +85,7 @@ export const historyMessages: TranslationOf<typeof enHistory> = {
   redoCount: '重做 {n} 项变更',
   redoFailed: '无法启动重做任务',
   previewActions: { create: '重建', change: '恢复', remove: '删除', same: '无需变更', leave: '跳过', fail: '失败' },
+  previewActionOn: '在 {connection} 上{action}',
   previewCut: '已预览 {total} 项变更中的 {checked} 项，其余将在撤销时检查。',
   previewFailed: '无法预览撤销结果',
 };

@@ -57,7 +57,7 @@ const {
   isDefault?: boolean | undefined;
   /** The label of the button that closes the dialog. */
   cancel?: string | undefined;
-  /** The name that the user must type first. `getProductionConfirmation` returns it. */
+  /** The name that the user must type first. `getJobConfirmation` or `getProductionConfirmation` returns it. */
   confirmation?: NameToConfirm | undefined;
   /** The result of `getWriteUnlock`. The main button then allows writes first, and Enter in a field does not press it. */
   unlock?: WriteUnlock | undefined;
