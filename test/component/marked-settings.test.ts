@@ -7,7 +7,7 @@ import { useConnectionsStore } from '#app/connections/view/stores/connections.ts
 import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import { VIRTUAL_ROW_PX } from '#app/shared/view/components/patterns/table-rows.ts';
 import { startTransfer } from '#app/tree/view/stores/paste.ts';
-import { click, fill, waitFor, waitForText } from './support/controls.ts';
+import { click, waitFor, waitForText } from './support/controls.ts';
 import {
   checkRows,
   createSides,
