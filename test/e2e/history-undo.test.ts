@@ -151,7 +151,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     await captureScreenshotVariants(app, page, 'history-obstacle');
   });
 
-  test('restores one znode of a deletion and then the rest, and requires the typed name on production', async () => {
+  test('restores one znode of a deletion and then the rest, which needs no typed name on production', async () => {
     const { page } = opened;
     await otherClient.create('/branch', 'top');
     for (const name of ['a', 'b', 'c']) await otherClient.create(`/branch/${name}`, name);

@@ -15,8 +15,10 @@ const EXAMPLES: Readonly<Record<string, readonly HelpExample[]>> = {
     ['Preview an import', 'zooscope import app.jsonl.gz zk-1:2181 /app --policy overwrite --dry-run'],
     ['Save a plan for a review', 'zooscope import config zk-1:2181 /shop --policy overwrite --save-plan release.plan'],
     ['Apply exactly that plan', 'zooscope import config zk-1:2181 /shop --plan release.plan'],
-    ['Restore only the missing znodes', 'zooscope import app.jsonl.gz zk-1:2181 /app --policy skip'],
-    ['Restore one subtree of an export of /', 'zooscope import all.jsonl.gz zk-1:2181 /app --subpath /app'],
+    [
+      'Restore the missing znodes of one subtree from an export of /',
+      'zooscope import all.jsonl.gz zk-1:2181 /app --subpath /app --policy skip',
+    ],
     ['Create a znode for each key', 'zooscope import application.yml zk-1:2181 /config/shop -p'],
   ],
   copy: [
