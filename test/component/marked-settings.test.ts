@@ -7,7 +7,7 @@ import { useConnectionsStore } from '#app/connections/view/stores/connections.ts
 import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import { VIRTUAL_ROW_PX } from '#app/shared/view/components/patterns/table-rows.ts';
 import { startTransfer } from '#app/tree/view/stores/paste.ts';
-import { click, fill, waitFor, waitForText } from './support/controls.ts';
+import { click, waitFor, waitForText } from './support/controls.ts';
 import {
   checkRows,
   createSides,
@@ -153,7 +153,6 @@ test('a tick on its own row changes a marked setting, after the footer has named
   await waitForText('This changes 1 setting that is marked as expected to differ: db.url in /b/app.');
   await waitForText('This may change 1 setting that is marked as expected to differ: db.url in /b/xml.');
 
-  await fill(/to confirm/, 'b');
   await click('Copy 2 znodes');
   await waitFor(() => expect([read('/b/app'), read('/b/xml')]).toEqual([read('/a/app'), read('/a/xml')]));
 });

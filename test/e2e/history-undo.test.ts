@@ -151,7 +151,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     await captureScreenshotVariants(app, page, 'history-obstacle');
   });
 
-  test('restores one znode of a deletion and then the rest, and requires the typed name on production', async () => {
+  test('restores one znode of a deletion and then the rest, which needs no typed name on production', async () => {
     const { page } = opened;
     await otherClient.create('/branch', 'top');
     for (const name of ['a', 'b', 'c']) await otherClient.create(`/branch/${name}`, name);
@@ -187,9 +187,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     await deletion.getByText('Partly undone').waitFor();
     await deletion.getByRole('button', { name: 'Undo…' }).click();
     const undoButton = undoDialog.getByRole('button', { name: /^Undo [\d,]+ change/ });
-    await undoDialog.getByLabel(/^Type “branch” to confirm/).waitFor();
-    expect(await undoButton.isDisabled()).toBe(true);
-    await undoDialog.getByLabel(/^Type “branch” to confirm/).fill('branch');
+    await undoDialog.getByText(/^Recreates \d znodes/).waitFor();
+    expect(await undoDialog.getByLabel(/to confirm/).count()).toBe(0);
     await captureScreenshotVariants(app, page, 'history-production');
     await undoButton.click();
     await waitForJobAndOpenDetail(page, 'Undo');
