@@ -62,7 +62,7 @@ async function expectSection(title: string, repository: string, env: Record<stri
 }
 
 /** Checks the whole tree, and reads each of its znodes with the application's own login. */
-async function expectApplicationReads(values: Record<string, string>): Promise<void> {
+async function expectApplicationReads(values: Record<string, string | null>): Promise<void> {
   expect(await readValues()).toEqual(values);
   const commands = Object.keys(values).flatMap((path) => ['-c', `get ${world.root}/${path}`]);
   await expectExit(0, ['sh', world.address, ...commands], READER);
