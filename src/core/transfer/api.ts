@@ -94,6 +94,8 @@ export type ZnodeVersions = Readonly<Record<'a' | 'b', string>>;
 export interface PreviewedWrite {
   /** Identifies the write and the target's state. It is null if there is nothing to write. */
   readonly token: string | null;
+  /** In a selection, this replaces `token` to write an update whatever data the target has by then. */
+  readonly overwriteToken?: string | undefined;
   /** The target's mtime, or null if it is missing or unreadable. */
   readonly modifiedMs: number | null;
   /** The size of the write in a multi, or null if it cannot be part of one. */

@@ -11,6 +11,8 @@ export interface ZnodeFindings {
   readonly patch?: ValueDetails;
   /** Why the selected part of the znode cannot be copied. */
   readonly refusal?: SettingsRefusal | 'changed';
+  /** The source's own value, if only some of its settings are copied. */
+  readonly wholeSource?: { readonly data: Uint8Array | null };
   /** Set if the target keeps an ACL with more readers than the source has. */
   readonly isExposed?: true;
   /** The users who may read a new znode by the stated ACL, but not its parent and its siblings. */

@@ -11,14 +11,21 @@ export async function previewForReview(simulation: UndoSimulation, spec: Reviewa
   const rows: ReviewRow[] = (await simulation.call('jobs.items', { jobId, actions: null, from: 0, count: 1_000 }))
     .items;
   /** A small `juteMaxBuffer` prevents the multi. With `listed`, the list is cut after that many rows. */
-  async function apply(selected: ReadonlySet<string>, juteMaxBuffer = 1_048_575, listed = rows.length) {
+  async function apply(
+    selected: ReadonlySet<string>,
+    juteMaxBuffer = 1_048_575,
+    listed = rows.length,
+    writesAnyway = false,
+  ) {
     const unlistedCreates = rows.slice(listed).filter(({ action }) => action === 'create').length;
-    const settings = { work, nodesPerSecondMax: null, juteMaxBuffer };
+    const settings = { work, nodesPerSecondMax: null, juteMaxBuffer, writesAnyway };
     const list = { job: preview, rows: rows.slice(0, listed), unlistedCreates, isCut: listed < rows.length };
     const plan = planReviewedJob(list, selected, settings);
     const params = { connectionId: simulation.connectionId, ...plan, previewId: jobId, nodesPerSecondMax: null };
     const job: TransferJob = await simulation.awaitJob(await simulation.call('jobs.write', params));
     return { job, isAtomic: plan.selection.atomic };
   }
-  return { job: preview, rows, apply };
+  const writeAnyway = (selected: ReadonlySet<string>, juteMaxBuffer?: number) =>
+    apply(selected, juteMaxBuffer, rows.length, true);
+  return { job: preview, rows, apply, writeAnyway };
 }

@@ -10,6 +10,7 @@ export const MAX_REVIEW_ROWS = 100_000;
 /** See `PreviewedWrite` in src/core/transfer/api.ts. */
 export const PreviewedWriteSchema = v.object({
   token: v.nullable(v.string()),
+  overwriteToken: v.optional(v.string()),
   modifiedMs: v.nullable(v.number()),
   multiBytes: v.nullable(CountSchema),
   acl: v.optional(v.array(AclSchema)),

@@ -11,6 +11,7 @@ import { addRelativePatterns, isValidExcludePattern } from '#core/transfer/exclu
 import { pickWriteOptions } from '#core/transfer/options.ts';
 import { copyStoredSettings } from '#core/transfer/values/copy-settings.ts';
 import { createRowComparer } from '#core/transfer/values/value-comparers.ts';
+import { isOverwriteToken } from '#core/transfer/write/tokens.ts';
 import { resolveEnteredPath } from '../../shared/service/entered-path.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
@@ -141,8 +142,9 @@ async function toEngineReview(
   if (dryRun) return { review: 'list' as const, compareValues: await createReviewComparer(deps, work) };
   if (selection === undefined) throw new UsageError('NotResumable', jobMessages.selectionLost());
 
-  // The job itself looks for marks only because of the znodes that did not fit in its review.
-  if (selection.createsAfter === null) return { review: selection };
+  // The job itself looks for marks only in the values that its review has not seen.
+  const writesAnyway = selection.rows.some(({ token }) => isOverwriteToken(token));
+  if (selection.createsAfter === null && !writesAnyway) return { review: selection };
   return { review: selection, compareValues: await createReviewComparer(deps, work) };
 }
 

@@ -21,6 +21,7 @@ import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import { findExcludedReaders } from '../write/added-readers.ts';
 import { createNodeRereader } from '../write/execute-plan.ts';
 import { createReviewStage } from '../write/review.ts';
+import { isWrittenAnyway } from '../write/selection.ts';
 import type { CopyPass } from './copy-pass.ts';
 
 /** Unlike a rule, a stage may read, wait, look ahead, or replace a source. It returns undefined if it is not needed. */
@@ -69,6 +70,18 @@ export function preparePairs(pass: CopyPass): ZnodePairStream {
 /** Streams the pairs a second time, for the extra znodes that the job could not keep in memory. */
 export const preparePairsAgain = (pass: CopyPass, after: string | null): ZnodePairStream =>
   applyStages(readWantedPairs(pass, after, null), [predictDenials], pass);
+
+/** Finds the state that a row which is written anyway should have, after its target has changed once more. */
+export async function inspectPairAgain(pass: CopyPass, pair: ZnodeEntryPair): Promise<ZnodeEntryPair | null> {
+  if (pass.selection === undefined || !isWrittenAnyway(pass.selection, pair.path)) return null;
+
+  const batches = await Array.fromAsync(applyStages(streamPair(pair), SOURCE_STAGES, pass));
+  return batches.flat()[0] ?? null;
+}
+
+async function* streamPair(pair: ZnodeEntryPair): ZnodePairStream {
+  yield await Promise.resolve([pair]);
+}
 
 const readWantedPairs = (pass: CopyPass, after: string | null, within: LiveWalkOptions['within']): ZnodePairStream =>
   applyStages(readPairs(pass, after, within), SOURCE_STAGES, pass);

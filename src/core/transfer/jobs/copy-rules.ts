@@ -13,7 +13,7 @@ import { guardInheritedAcls, guardOpenAcls, warnAboutPublishedCreates } from '..
 import { chooseNewAcl } from '../write/new-acls.ts';
 import { guardIgnoredFields, guardKeptAcls, skipUncopiableParts } from '../write/partial-copies.ts';
 import { warnAboutMarkedSettings } from '../write/review.ts';
-import { checkSelectedCreates, limitToSelection } from '../write/selection.ts';
+import { checkOverwriteWarnings, checkSelectedCreates, limitToSelection } from '../write/selection.ts';
 import type { WriteRule } from '../write/step.ts';
 import { guardTableVersions } from '../write/table-versions.ts';
 import { guardExposingUpdates, guardRenamedValues, guardSubstituteAcls } from '../write/unstated-acls.ts';
@@ -79,6 +79,9 @@ export const COPY_RULES: readonly RuleFactory[] = [
   guardInheritedAcls,
   guardExcludedReaders,
   ({ widening }) => widening?.rule,
+
+  // The token of a row that is written anyway covers all its warnings.
+  checkOverwriteWarnings,
 ];
 
 export const createCopyRules = (pass: CopyPass): WriteRule[] => COPY_RULES.flatMap((create) => create(pass) ?? []);

@@ -19,7 +19,7 @@ import type { ShowOptions } from '../write/show-steps.ts';
 import { changesValue, getShownAction, type WriteRule } from '../write/step.ts';
 import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 import { WideningGuard } from '../write/widening-guard.ts';
-import { preparePairs, preparePairsAgain } from './copy-pairs.ts';
+import { inspectPairAgain, preparePairs, preparePairsAgain } from './copy-pairs.ts';
 import { isReviewed, type CopyPass, type PassOptions } from './copy-pass.ts';
 import { createCopyRules } from './copy-rules.ts';
 import { readSourceParentLimit } from './source-parent.ts';
@@ -148,6 +148,7 @@ function toPlanOptions(
     from,
     counters,
     selection,
+    inspectAgain: (pair) => inspectPairAgain(pass, pair),
     isTransaction,
     isSelection: only !== null,
     announcesWarnings: pass.kind === 'write',

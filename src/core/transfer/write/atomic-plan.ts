@@ -10,6 +10,7 @@ import { isUnwritable } from '../../model/skip-reasons.ts';
 import { writeWithinQuota } from './atomic-quota.ts';
 import {
   abandonWrites,
+  applyRecheck,
   explainRejection,
   NOT_WRITTEN,
   sendMulti,
@@ -22,7 +23,7 @@ import { createConflictError } from './decide.ts';
 import { KEPT_EXTRA_ZNODE } from './extra-znodes.ts';
 import { describeUnwritable } from './node-reports.ts';
 import { computeWriteRequestBytes } from './perform-write.ts';
-import type { NodeWriteReport, WritePlanStep, WriteStep, ZnodeRereadResult } from './plan.ts';
+import type { NodeWriteReport, WritePlanStep, WriteStep } from './plan.ts';
 
 const MAX_CONFLICTS = 3;
 
@@ -163,27 +164,8 @@ class PlannedTransaction {
     if (conflict !== undefined) throw createConflictError(conflict.step.path, conflict.look.stops ?? []);
 
     this.#writes = checks.filter(({ look }) => look.outcome === null).map(({ step }) => step);
-    const settled = checks.flatMap(({ step, look }) => this.#applyRecheck(step, look));
+    const settled = checks.flatMap(({ step, look }) => applyRecheck(hooks, step, look));
     for (const { path, report } of settled)
       this.#checkSkipped(path, report, isUnwritable(report) || isEphemeral(report));
-  }
-
-  /** Updates the write. If it is no longer needed or allowed, returns its result. */
-  #applyRecheck(step: WriteStep, { outcome, act, note, now }: ZnodeRereadResult) {
-    const { hooks } = this.#deps;
-    step.note = note;
-    if (outcome === null) {
-      step.act = act ?? step.act;
-      step.czxid = now?.stat?.czxid ?? (step.act.kind === 'create' ? null : step.czxid);
-      return [];
-    }
-
-    const report: NodeWriteReport =
-      outcome.kind === 'refused'
-        ? { ...note, action: outcome.action, reason: outcome.reason, message: outcome.message }
-        : { ...note, action: 'same', differences: [] };
-    hooks.onFinalOutcome(step, NOT_WRITTEN, false);
-    hooks.onSettled(step, report);
-    return [{ path: step.path, report }];
   }
 }

@@ -18,10 +18,13 @@ import {
   type JobWriteOutcome,
 } from './perform-write.ts';
 import type { WritePipelineHooks } from './pipeline.ts';
-import type { WritePlanStep, WriteStep } from './plan.ts';
+import type { NodeWriteReport, WritePlanStep, WriteStep, ZnodeRereadResult } from './plan.ts';
 import { DENIED_ACTIONS } from './report-result.ts';
+import { isWrittenAnyway, SOURCE_CHANGED } from './selection.ts';
 
 const MAX_ATTEMPTS = 4;
+/** Each attempt to write rows anyway must fit between two writes of the other client. */
+const MAX_OVERWRITE_ATTEMPTS = 20;
 const CONFLICT_CODES = ['BadVersion', 'NoNode', 'NodeExists', 'NotEmpty'];
 export const NOT_WRITTEN = {
   kind: 'refused',
@@ -41,18 +44,21 @@ export interface AtomicWriteDeps {
   readonly isStrict: boolean;
 }
 
-export const createChangedError = (path: string): UsageError =>
-  new UsageError('NothingWritten', jobMessages.changedAfterPreview({ path }));
+function createChangedError(path: string, message: string | null = null): UsageError {
+  const describe = message === SOURCE_CHANGED ? jobMessages.sourceChangedAfterPreview : jobMessages.changedAfterPreview;
+  return new UsageError('NothingWritten', describe({ path }));
+}
 
 /**
  * What became of a multi.
- * - conflict: another client has changed the znode at `path` since it was read.
+ * - conflict: another client has changed the znode at `path` since it was read. `changed` has all such writes, if
+ *   they were found before the multi was sent.
  * - rejected: the server has refused one of the writes.
  * - lost: the multi was not applied in any attempt, because the connection failed each time.
  */
 export type MultiResult =
   | { readonly kind: 'applied'; readonly outcomes: readonly JobWriteOutcome[] }
-  | { readonly kind: 'conflict'; readonly path: string }
+  | { readonly kind: 'conflict'; readonly path: string; readonly changed?: readonly WriteStep[] }
   | { readonly kind: 'rejected' | 'lost'; readonly error: unknown };
 
 /** Becomes true while it is unknown whether the server has applied the multi. */
@@ -76,14 +82,14 @@ export function toMultiOp({ path, act, leads, second }: WriteStep): MultiOp | nu
 export async function writeAtomically(
   deps: AtomicWriteDeps,
   plan: AsyncIterable<readonly WritePlanStep[]>,
-  { rows }: ReviewSelection,
+  selection: ReviewSelection,
 ): Promise<void> {
   const { run, hooks, root } = deps;
   const writes: WriteStep[] = [];
   const state = { mayBeApplied: false };
   // A znode that is already deleted has no step, and needs none.
-  const unplanned = new Set(rows.filter(({ token }) => !token.startsWith('remove')).map(({ path }) => path));
-  let obstacle: string | undefined;
+  const unplanned = new Set(selection.rows.filter(({ token }) => !token.startsWith('remove')).map(({ path }) => path));
+  let obstacle: UsageError | undefined;
   let outcomes: readonly JobWriteOutcome[];
   try {
     for await (const steps of plan) {
@@ -92,22 +98,87 @@ export async function writeAtomically(
         unplanned.delete(step.relative);
         if (step.kind === 'write') writes.push(step);
         else hooks.onSettled(step, step.note);
-        if (step.kind === 'write' ? toMultiOp(step) === null : step.note.action !== 'same') obstacle ??= step.relative;
+        if (step.kind === 'write' ? toMultiOp(step) === null : step.note.action !== 'same')
+          obstacle ??= createChangedError(toAbsolutePath(root, step.relative), step.note.message);
       }
       await run.step();
     }
-    obstacle ??= [...unplanned][0];
-    if (obstacle !== undefined) throw createChangedError(toAbsolutePath(root, obstacle));
+    if (obstacle !== undefined) throw obstacle;
+    // The source no longer has these znodes.
+    const [missing] = unplanned;
+    if (missing !== undefined) throw createChangedError(toAbsolutePath(root, missing), SOURCE_CHANGED);
 
-    const result = await sendMulti(deps, writes, state);
-    if (result.kind === 'conflict') throw createChangedError(result.path);
-    if (result.kind !== 'applied') throw explainRejection(deps, writes, result.error);
-    outcomes = result.outcomes;
+    outcomes = await sendSelection(deps, writes, state, selection);
   } catch (error) {
     abandonWrites(deps, writes, state);
     throw error;
   }
   settleApplied(deps, writes, outcomes);
+}
+
+/** Sends the multi, and repeats it while only rows that are written anyway are in conflict. */
+async function sendSelection(
+  deps: AtomicWriteDeps,
+  writes: WriteStep[],
+  state: MultiState,
+  selection: ReviewSelection,
+): Promise<readonly JobWriteOutcome[]> {
+  for (let attempt = 1; ; attempt++) {
+    const result = await sendMulti(deps, writes, state);
+    if (result.kind === 'applied') return result.outcomes;
+    if (result.kind !== 'conflict') throw explainRejection(deps, writes, result.error);
+
+    const { path } = result;
+    const changed = result.changed ?? writes.filter((step) => step.path === path);
+    const strict = changed.find(({ relative }) => !isWrittenAnyway(selection, relative));
+    if (strict !== undefined || changed.length === 0) throw createChangedError(strict?.path ?? path);
+    if (attempt === MAX_OVERWRITE_ATTEMPTS)
+      throw new UsageError('NothingWritten', jobMessages.keptChanging({ path, n: attempt }));
+
+    await planAgain(deps, writes, changed);
+  }
+}
+
+/** Reads the changed znodes again and saves them for the undo. Those that need no write any more leave `writes`. */
+async function planAgain(
+  { endpoint, hooks }: AtomicWriteDeps,
+  writes: WriteStep[],
+  changed: readonly WriteStep[],
+): Promise<void> {
+  const checks = await endpoint.scheduler.map(changed, undefined, async (step) => ({
+    step,
+    look: await step.recheck(false),
+  }));
+  const refused = checks.find(({ look }) => look.outcome?.kind === 'refused');
+  if (refused !== undefined) throw createChangedError(refused.step.path);
+
+  await hooks.onBeforeRetry(checks);
+  for (const { step, look } of checks) {
+    applyRecheck(hooks, step, look);
+    if (look.outcome !== null) writes.splice(writes.indexOf(step), 1);
+  }
+}
+
+/** Updates a write after a conflict. If it is no longer needed or allowed, returns its result. */
+export function applyRecheck(
+  hooks: WritePipelineHooks,
+  step: WriteStep,
+  { outcome, act, note, now }: ZnodeRereadResult,
+) {
+  step.note = note;
+  if (outcome === null) {
+    step.act = act ?? step.act;
+    step.czxid = now?.stat?.czxid ?? (step.act.kind === 'create' ? null : step.czxid);
+    return [];
+  }
+
+  const report: NodeWriteReport =
+    outcome.kind === 'refused'
+      ? { ...note, action: outcome.action, reason: outcome.reason, message: outcome.message }
+      : { ...note, action: 'same', differences: [] };
+  hooks.onFinalOutcome(step, NOT_WRITTEN, false);
+  hooks.onSettled(step, report);
+  return [{ path: step.path, report }];
 }
 
 /** Tells the undo history that the writes were not made. If a lost reply leaves that open, the report names them. */
@@ -156,7 +227,7 @@ export async function sendMulti(
   for (let attempt = 1; ; attempt++) {
     await run.step();
     const changed = await findChanged(endpoint, writes);
-    if (changed !== undefined) return { kind: 'conflict', path: changed };
+    if (changed[0] !== undefined) return { kind: 'conflict', path: changed[0].path, changed };
 
     // Only creates need no read, so nothing else may have waited for the connection.
     await endpoint.client();
@@ -182,16 +253,13 @@ export async function sendMulti(
  * The versions in a multi reveal neither a recreated znode nor a new ACL, so the stats are read just before it. Such a
  * change between that read and the multi is still missed.
  */
-async function findChanged(
-  endpoint: TransferEnsembleConnection,
-  writes: readonly WriteStep[],
-): Promise<string | undefined> {
+async function findChanged(endpoint: TransferEnsembleConnection, writes: readonly WriteStep[]): Promise<WriteStep[]> {
   const isChanged = await endpoint.scheduler.map(writes, undefined, async ({ path, czxid, imaged }) => {
     if (czxid === null) return false;
     const stat = await endpoint.read((client) => getStatIfReadable(client, path));
     return stat === null || (stat !== undefined && getStatVersionKey(stat) !== imaged);
   });
-  return writes[isChanged.indexOf(true)]?.path;
+  return writes.filter((_step, at) => isChanged[at]);
 }
 
 /** Returns null if the multi was not applied. Other clients may have changed some znodes since it was sent. */

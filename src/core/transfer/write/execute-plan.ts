@@ -23,7 +23,7 @@ import { WritePipeline, type WritePipelineHooks } from './pipeline.ts';
 import { planSteps, type StepBatch } from './plan-steps.ts';
 import type { WritePlanStep } from './plan.ts';
 import type { PlannedDifferences } from './planned-differences.ts';
-import type { ReadTargetZnodeFn, StepPlannerOptions, WritePlannerOptions } from './planner-options.ts';
+import type { InspectPairFn, ReadTargetZnodeFn, StepPlannerOptions, WritePlannerOptions } from './planner-options.ts';
 import { TransferWritePlanner } from './planner.ts';
 import { saveParentsWithNewAcls } from './resumed-removals.ts';
 import { showSteps, type ShowOptions } from './show-steps.ts';
@@ -48,6 +48,7 @@ export interface ExecuteWritePlanOptions extends ShowOptions {
   /** Reads ahead for its rules, which must be among `rules`. */
   readonly widening?: WideningGuard | undefined;
   readonly selection?: ReviewSelection | undefined;
+  readonly inspectAgain?: InspectPairFn | undefined;
   /** Whether the job's plan fits in one transaction. */
   readonly isTransaction?: boolean | undefined;
   /** Whether each batch names its warnings before it is written, because the job may have had no plan. */
@@ -108,7 +109,7 @@ async function applySteps(
   planning: StepPlannerOptions,
   options: ExecuteWritePlanOptions,
 ): Promise<void> {
-  const { target, strategy, from, isMoveSource } = options;
+  const { target, strategy, from, isMoveSource, inspectAgain } = options;
   const { before, tools } = run.deps;
   const { path: root } = target;
   const endpoint = run.endpoint(target);
@@ -119,7 +120,7 @@ async function applySteps(
   if (from !== null) temporary.restore(root, from.at, from.postponed);
 
   const look = createNodeRereader(run, target, strategy);
-  const ordering = { ...planning, isMoveSource, before: unmade?.store ?? null, tools, look };
+  const ordering = { ...planning, isMoveSource, before: unmade?.store ?? null, tools, look, inspectAgain };
   const planner = new TransferWritePlanner(ordering, await refreshCheckpoint(run, options, ordering));
   const reports = createWritePipelineHooks({ ...options, run, endpoint, root, planner, created, temporary });
   const hooks = unmade?.observe(reports) ?? reports;

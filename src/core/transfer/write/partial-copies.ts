@@ -14,6 +14,7 @@ import type { InspectedValue } from '../values/ports.ts';
 import { wouldExposeValue } from './acl-rules.ts';
 import { getZnodeVersionKey } from './before-images.ts';
 import type { RuleContext } from './rule-context.ts';
+import { SOURCE_CHANGED } from './selection.ts';
 import { addWarnings, failAsChanged, isCreate, overwritesData, skipZnode, type WriteRule } from './step.ts';
 
 const REFUSALS: Readonly<Record<SettingsRefusal | 'changed', string>> = {
@@ -60,7 +61,8 @@ export function createPartsStage(
     if ('reason' in copied) return { refusal: copied.reason };
 
     const wanted = { ...source, data: copied.data };
-    return keepsAcl === true && copiesAcls ? keepTargetAcl(wanted, target) : { source: wanted };
+    const inspected = keepsAcl === true && copiesAcls ? keepTargetAcl(wanted, target) : { source: wanted };
+    return { ...inspected, wholeSource: { data: source.data } };
   };
 }
 
@@ -71,7 +73,9 @@ export function keepTargetAcl(wanted: NodeRecord, { acl, aclMasked }: NodeRecord
 
 export const skipUncopiableParts: WriteRule = (step) => {
   const { refusal } = step.findings;
-  return refusal === undefined ? step : skipZnode(step, refusal, REFUSALS[refusal], step.target === null);
+  if (refusal === undefined) return step;
+
+  return skipZnode(step, refusal, isMissing(step.source) ? SOURCE_CHANGED : REFUSALS[refusal], step.target === null);
 };
 
 /** Guards the data of a znode that keeps an ACL with more readers than its source has. */

@@ -5,6 +5,7 @@ import type { UndoBeforeImageStore } from '../api.ts';
 import type { JobResumeLog } from '../job-log.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
 import type { ZnodeRecordOrSkippedEntry } from '../source.ts';
+import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import type { CounterOptions } from './acl-rules.ts';
 import type { AncestorAclTracker } from './ancestor-acls.ts';
 import type { WriteRule } from './step.ts';
@@ -30,7 +31,11 @@ export interface WritePlannerOptions extends StepPlannerOptions {
   readonly before: UndoBeforeImageStore | null;
   readonly tools: TransferPlatformUtils;
   readonly look: ReadTargetZnodeFn;
+  readonly inspectAgain?: InspectPairFn | undefined;
 }
+
+/** Passes a pair through the job's stages before its write is retried. Returns null if that write needs none. */
+export type InspectPairFn = (pair: ZnodeEntryPair) => Promise<ZnodeEntryPair | null>;
 
 /** Reads the current state of a target znode. Its data is read only if `withData` is true. */
 export type ReadTargetZnodeFn = (

@@ -1,5 +1,6 @@
 /** Plans a write again for a znode that has changed since the write was first planned. */
 
+import { NO_FINDINGS } from '../findings.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { aclExposesData } from './acl-rules.ts';
@@ -45,6 +46,24 @@ export function replanWrite(
   const aclFirst = data !== null && acl !== null && current.acl !== null && aclExposesData(current.acl, acl);
   const aclWrite = acl === null ? null : { value: acl, aversion };
   return { decision, act: { kind: 'change', data, acl: aclWrite, aclFirst, previousAcl: current.acl } };
+}
+
+/** Derives the data and the findings of an update again, because both may depend on the target's value. */
+export async function refreshUpdate(
+  { inspectAgain }: Pick<WritePlannerOptions, 'inspectAgain'>,
+  step: WriteStep,
+  now: ZnodeRecordOrSkippedEntry | null,
+): Promise<WriteStep> {
+  const { act, relative: path, findings } = step;
+  const wanted = buildWantedRecord(step, asNodeRecord(now));
+  if (act.kind !== 'change' || act.data === null || wanted === null) return step;
+
+  const pair = await inspectAgain?.({ path, a: { ...wanted, ...findings.wholeSource }, b: now });
+  const source = asNodeRecord(pair?.a ?? null);
+  if (source === null) return step;
+
+  const data = { ...act.data, value: source.data };
+  return { ...step, act: { ...act, data }, findings: pair?.findings ?? NO_FINDINGS };
 }
 
 /** Returns the state that the znode would have after the write, or null if the write deletes the znode. */

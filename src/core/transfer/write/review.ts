@@ -11,12 +11,16 @@ import { computeWriteRequestBytes } from './perform-write.ts';
 import type { ResultDetails } from './report-result.ts';
 import type { RuleContext } from './rule-context.ts';
 import { addWarnings, changesValue, isWrite, type WriteRule, type ZnodeStep } from './step.ts';
-import { computeToken } from './tokens.ts';
+import { computeOverwriteToken, computeToken } from './tokens.ts';
 
 /** Covers the header of an operation in a multi, and its stat in the reply. */
 const MULTI_OVERHEAD_BYTES = 96;
 
-type ReviewContext = RuleContext & { readonly listsVersions?: true | undefined };
+type ReviewContext = RuleContext & {
+  readonly kind: 'write' | 'move';
+  readonly savedPlan?: unknown;
+  readonly listsVersions?: true | undefined;
+};
 
 /** Lists the differing settings of each value, and finds the marked ones. */
 export const createReviewStage = (compareValues: ValueComparer): ValueStage =>
@@ -53,9 +57,13 @@ export function describeForReview(context: ReviewContext, step: ZnodeStep): Resu
   const target = asNodeRecord(step.target);
   const values = changesValue(step.refusedAction ?? step.action, step) ? step.findings.values : undefined;
   const needsVersions = context.listsVersions ?? values?.settings;
+  // A saved plan is tied to the old values that it lists, and a move must find its copies unchanged.
+  const mayOverwrite = context.kind === 'write' && context.savedPlan === undefined;
+  const overwriteToken = mayOverwrite ? computeOverwriteToken(context.run.deps.tools, step) : null;
   const review: PreviewedWrite = {
     modifiedMs: target?.stat == null ? null : Number(target.stat.mtime),
     ...describeWrite(context, step),
+    ...(overwriteToken !== null && { overwriteToken }),
     ...(values && { values }),
     ...(needsVersions && { versions: listZnodeVersions(asNodeRecord(step.source), target) }),
   };

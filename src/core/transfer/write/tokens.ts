@@ -1,5 +1,6 @@
 /** Identifies a step by the state of its target, and by the data, ACL and mode that it writes. A token holds no value. */
 
+import { encodeUtf8 } from '../../base/utf8.ts';
 import type { Acl } from '../../model/acl.ts';
 import { needsExplicitSelection } from '../../model/hazards.ts';
 import { hashAcl, hashNodeData } from '../hashes.ts';
@@ -10,9 +11,11 @@ import { getZnodeVersionKey } from './before-images.ts';
 import type { ZnodeStep } from './step.ts';
 
 const HASH_LENGTH = 16;
+const OVERWRITE = 'overwrite ';
+const DATA_PART = 'data:';
 
 /** The hash treats null like empty data, so the length distinguishes them. */
-const describeData = (tools: TransferPlatformUtils, { data }: NodeRecord): string =>
+const describeData = (tools: TransferPlatformUtils, { data }: Pick<NodeRecord, 'data'>): string =>
   `${data?.length} ${hashNodeData(tools, data).slice(0, HASH_LENGTH)}`;
 
 function describeAcl(tools: TransferPlatformUtils, acl: readonly Acl[]): string {
@@ -39,3 +42,46 @@ export function computeToken(tools: TransferPlatformUtils, step: ZnodeStep): str
 /** Whether the token was computed while the target had this state. */
 export const hasTargetState = (token: string, current: NodeRecord): boolean =>
   token.split(' ')[1] === getZnodeVersionKey(current);
+
+/** Turns a key of `getZnodeVersionKey` into one that stays the same while only the data is set. */
+export const ignoreDataVersion = (versionKey: string): string => versionKey.replace(/:.*:/, ':*:');
+export const ignoreAclVersion = (versionKey: string): string => versionKey.replace(/:[^:]*$/, ':*');
+
+/**
+ * Identifies an update for "Write anyway": its znode at any data version, its source, and each of its warnings. The
+ * result of copying single settings depends on the target, so this token describes the source's whole value instead.
+ *
+ * @returns Null if the step is no update.
+ */
+export function computeOverwriteToken(tools: TransferPlatformUtils, step: ZnodeStep): string | null {
+  const { differences, want, findings, warnings = [] } = step;
+  const current = asNodeRecord(step.target);
+  if (step.action !== 'change' || want === null || current?.stat == null) return null;
+
+  const parts = [ignoreDataVersion(getZnodeVersionKey(current))];
+  if (differences.includes('data'))
+    parts.push(DATA_PART + describeData(tools, findings.wholeSource ?? want).replace(' ', ':'));
+  if (differences.includes('acl')) parts.push(`acl:${describeAcl(tools, want.acl ?? [])}`);
+
+  const marks = (findings.values?.marked ?? []).map(({ key }) => hashNodeData(tools, encodeUtf8(key)));
+  return OVERWRITE + [...parts, ...warnings, ...marks.map((hash) => `mark:${hash.slice(0, HASH_LENGTH)}`)].join(' ');
+}
+
+export const isOverwriteToken = (token: string | undefined): token is string => token?.startsWith(OVERWRITE) === true;
+
+/** Whether the overwrite token `now` has no write and no warning that `shown` lacks. */
+export function coversOverwrite(shown: string | null | undefined, now: string | null | undefined): boolean {
+  return shown != null && now != null && new Set(now.split(' ')).isSubsetOf(new Set(shown.split(' ')));
+}
+
+/** Whether the source is why a step no longer has this token. If both sides have changed, that may go unnoticed. */
+export function hasOtherSource(tools: TransferPlatformUtils, step: ZnodeStep, token: string): boolean {
+  const current = asNodeRecord(step.target);
+  if (current === null)
+    return token.startsWith('create') && (step.want === null || !token.includes(describeData(tools, step.want)));
+  if (!isOverwriteToken(token)) return hasTargetState(token, current);
+
+  const findData = (each: string | null) => each?.split(' ').find((part) => part.startsWith(DATA_PART));
+  const [shown, now] = [findData(token), findData(computeOverwriteToken(tools, step))];
+  return step.source === null || (shown !== undefined && now !== undefined && shown !== now);
+}

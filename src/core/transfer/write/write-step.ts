@@ -12,7 +12,7 @@ import type { NodeWriteOperation } from './perform-write.ts';
 import type { NodeWriteReport, WriteStep } from './plan.ts';
 import type { WritePlannerOptions } from './planner-options.ts';
 import { decideWriteRetry } from './recheck.ts';
-import { replanWrite, type ReplannedWrite } from './replan.ts';
+import { refreshUpdate, replanWrite, type ReplannedWrite } from './replan.ts';
 
 type StepRole = Partial<Pick<WriteStep, 'leads' | 'second' | 'free' | 'finalAcl' | 'counter' | 'findings'>>;
 
@@ -24,7 +24,7 @@ function isAsPlanned(step: WriteStep, expected: NodeRecord | null, now: ZnodeRec
 }
 
 export function createWriteStep(
-  options: Pick<WritePlannerOptions, 'root' | 'strategy' | 'rules' | 'look'>,
+  options: Pick<WritePlannerOptions, 'root' | 'strategy' | 'rules' | 'look' | 'inspectAgain'>,
   relative: string,
   act: NodeWriteOperation,
   note: NodeWriteReport,
@@ -55,8 +55,9 @@ export function createWriteStep(
       const now = await options.look(path, relative, tried.kind !== 'change' || tried.data !== null);
       // A retry may have sent only the data, but that data still needs the planned ACL.
       const wanted = tried.kind === 'change' && act.kind === 'change' ? { ...tried, acl: tried.acl ?? act.acl } : tried;
+      const refreshed = await refreshUpdate(options, { ...step, act: wanted }, now);
       const redecide = (there: ZnodeRecordOrSkippedEntry | null, ours: boolean): ReplannedWrite =>
-        replanWrite(options, { ...step, act: wanted }, there, ours || isAsPlanned(step, seen, there));
+        replanWrite(options, refreshed, there, ours || isAsPlanned(step, seen, there));
       return decideWriteRetry({ act: step.act, note: step.note, former: seen, redecide }, lost, now);
     },
   };
