@@ -95,7 +95,7 @@ test('formatting is copied only with every setting, as the whole value', async (
   expect(await isDisabled('Copy 1 znode')).toBe(true);
 });
 
-test('a write of another client after the plan stops the whole transaction, and clears its row', async () => {
+test('a write of another client after the plan stops the whole transaction, and Write anyway keeps its setting', async () => {
   const { ensemble, read } = await openComparison({ ...APP, flags: ['{"beta": true}', '{"beta": false}'] });
   await click('Copy to /b');
   await checkRows('cache.pool', 'beta');
@@ -103,21 +103,26 @@ test('a write of another client after the plan stops the whole transaction, and 
 
   ensemble.put('/b/flags', '{"beta": false, "new": 1}');
   await click('Copy 2 znodes');
-  await waitForText('/b/flags changed after the preview');
-  await waitFor(() => expect(listSelected()).toEqual(['cache.pool']));
+  await waitForText('Nothing was written, because 1 selected znode has changed in the target: /b/flags.');
+  expect(listSelected()).toEqual(['cache.pool', 'flags', 'beta']);
   expect([read('/b/app'), read('/b/flags')]).toEqual([APP['app']![1], '{"beta": false, "new": 1}']);
 
-  expect(document.body.textContent).toContain('changed after the preview');
-  await checkRows('cache.pool');
-  await waitFor(() => expect(document.body.textContent).not.toContain('changed after the preview'));
+  ensemble.put('/b/app', read('/b/app').replace('host: b', 'host: c'));
+  await click('Write anyway');
+  await waitFor(() => expect(read('/b/flags')).toBe('{"beta": true, "new": 1}'));
+  expect(read('/b/app')).toBe(APP['app']![1]!.replace('host: b', 'host: c').replace('pool: 5', 'pool: 50'));
 });
 
-test.each(['/a/app', '/b/app'])('a row is not copied if %s has changed since it was shown', async (path) => {
+test.each([
+  ['/a/app', 'since its row was listed'],
+  ['/b/app', 'in the target'],
+])('a row is not copied if %s has changed since it was shown', async (path, where) => {
   const { ensemble, read } = await openComparison(APP);
   ensemble.put(path, read(path).replace('pool: 5', 'pool: 7'));
   await click('Copy to /b');
   await checkRows('cache.pool');
-  await waitForText('1 selected znode has changed since its row was listed: /b/app');
+  await waitForText(`1 selected znode has changed ${where}: /b/app`);
+  expect(document.body.textContent.includes('Write anyway')).toBe(path === '/b/app');
   expect(await isDisabled('Copy 1 znode')).toBe(true);
 
   await click('Compare again');

@@ -126,9 +126,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await other.set('/app/config/flag', 'newer');
     const changed = await read('/app/config');
     await review.getByRole('button', { name: 'Restore 3 znodes' }).click();
-    await review.getByText('/app/config/flag changed after the preview').waitFor();
+    await review.getByText('has changed in the target: /app/config/flag').waitFor();
+    await toggleReviewRow(page, 'flag');
     await review.getByRole('button', { name: 'Restore 2 znodes' }).waitFor();
-    await getDifferenceRow(page, 'flag').getByText('Skip it: changed after the preview').waitFor();
     expect(await read('/app/config')).toEqual(changed);
     await toggleReviewRow(page, 'trial');
     await captureScreenshotVariants(app, page, 'snapshots-changed');

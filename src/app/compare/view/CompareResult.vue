@@ -79,7 +79,6 @@ const { planning, applying, answer } = useCompareCopy({
   differences,
   spec: () => spec,
   isCurrent: () => !isEdited && loaded.value?.jobId === job.jobId,
-  refresh: () => refresh(),
 });
 const idleKind = past === undefined ? 'copy' : 'putBack';
 const checkedRows = computed(() => [...list.selected.value.values()].flat());

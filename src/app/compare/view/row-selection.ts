@@ -91,6 +91,20 @@ export function assignMarkedChanges(znode: CompareRow, changes: readonly MarkedC
   return byId;
 }
 
+/** Returns the checked settings of a znode, or undefined if its whole value is checked. */
+function listCheckedSettings(leaves: readonly CompareRow[]): string[] | undefined {
+  const isWholeValue = leaves.some(({ kind }) => kind !== 'setting' && kind !== 'other');
+  return isWholeValue ? undefined : leaves.flatMap(({ setting }) => setting?.id ?? []);
+}
+
+export const checksOnlyParts = (leaves: readonly CompareRow[]): boolean => listCheckedSettings(leaves) !== undefined;
+
+/** Like `planZnodeCopy`, but all differing settings do not stand for the whole value, because more may differ later. */
+export function planBusyZnodeCopy(leaves: readonly CompareRow[]): ZnodeSelectedForWrite {
+  const settings = listCheckedSettings(leaves);
+  return { ...planZnodeCopy(leaves), ...(settings && { settings }) };
+}
+
 /** Returns what a job must write to copy the checked rows of one znode. No descendant is implied. */
 export function planZnodeCopy(leaves: readonly CompareRow[]): ZnodeSelectedForWrite {
   const { path, item } = leaves[0] as CompareRow;

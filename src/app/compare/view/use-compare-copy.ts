@@ -16,10 +16,9 @@ interface CompareCopySource {
   readonly spec: () => CompareJobSpec;
   /** Whether the rows belong to the latest comparison, and the fields still describe it. */
   readonly isCurrent: () => boolean;
-  readonly refresh: () => Promise<void>;
 }
 
-export function useCompareCopy({ differences, spec, isCurrent, refresh }: CompareCopySource) {
+export function useCompareCopy({ differences, spec, isCurrent }: CompareCopySource) {
   const { list, target, loaded } = differences;
   /** The user's answers to a plan that has failed. */
   const answers = shallowRef<Partial<WriteJobSpec>>({});
@@ -53,7 +52,8 @@ export function useCompareCopy({ differences, spec, isCurrent, refresh }: Compar
     selected: computed(() => new Set(planning.plan.value?.rows.filter(isSelectable).map(({ path }) => path))),
     isReady: () => planning.isReady.value && isCurrent(),
     copiesOnlySettings: () => listChecked().every(({ kind }) => kind === 'setting'),
-    refresh,
+    list,
+    recheck: planning.recheck,
     onStarted() {
       list.clear();
       list.forgetMarked();

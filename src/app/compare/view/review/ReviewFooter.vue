@@ -5,7 +5,6 @@ import AllowWritesButton from '#app/connections/view/AllowWritesButton.vue';
 import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import ConfirmDialog from '#app/shared/view/components/base/ConfirmDialog.vue';
-import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import Spinner from '#app/shared/view/components/base/Spinner.vue';
 import TypedConfirmation from '#app/shared/view/components/base/TypedConfirmation.vue';
@@ -13,6 +12,7 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { DifferenceRows } from '../use-difference-rows.ts';
 import { formatApplyLabel, isUndoable, type ReviewKind } from './review-text.ts';
 import PlanMenu from './PlanMenu.vue';
+import RefusalNotes from './RefusalNotes.vue';
 import ReviewNotes from './ReviewNotes.vue';
 import SelectionNotes from './SelectionNotes.vue';
 import type { ReviewApply } from './use-review-apply.ts';
@@ -52,7 +52,7 @@ const massDeletionText = computed(() => {
 <template>
   <div class="review-footer">
     <div class="notes stack gap-1" tabindex="0" role="group" :aria-label="t('jobReview.notes')">
-      <ErrorNote v-if="applying.failure.value" :failure="applying.failure.value" />
+      <RefusalNotes :applying="applying" :planning="planning" :root="root" @refresh="emit('refresh')" />
       <SelectionNotes :list="list" :planning="planning" :preview="preview" :root="root" @refresh="emit('refresh')" />
       <template v-if="preview">
         <ReviewNotes
@@ -116,7 +116,7 @@ const massDeletionText = computed(() => {
       :title="t('jobReview.massDeletion.title')"
       :text="massDeletionText"
       :confirm="label"
-      @confirm="applying.apply(true)"
+      @confirm="applying.confirm()"
     />
   </div>
 </template>

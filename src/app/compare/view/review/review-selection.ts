@@ -3,6 +3,7 @@
 import { findMultiObstacle, type AtomicityObstacle } from '#core/model/atomicity.ts';
 import { listShownHazards, needsExplicitSelection, type HazardKind } from '#core/model/hazards.ts';
 import { getRelativeParent } from '#core/model/relative-path.ts';
+import { coversOverwrite } from '#core/transfer/write/tokens.ts';
 import { dropIncomplete } from '../difference-selection.ts';
 import type { ReviewableJobSpec, TransferZnodeDetails, TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
 import { MAX_REVIEW_ROWS, type ReviewSelection } from '#app/jobs/contract/review.ts';
@@ -68,6 +69,8 @@ export interface EarlierReview {
   readonly cleared?: ReadonlySet<string>;
   /** Whether the same job was previewed again, so that a new or altered row is the work of another client. */
   readonly isRefresh: boolean;
+  /** The rows that keep their state although they have changed. */
+  readonly kept?: ReadonlySet<string>;
 }
 
 /** Returns the rows that start selected. A row that the user has already seen keeps its state. */
@@ -83,7 +86,7 @@ export function preselectRows(
     (row.action !== 'remove' || includesDeletions || row.warnings?.includes('leftoverItem') === true) &&
     !isRisky(row);
   const starts = (row: ReviewRow): boolean =>
-    earlier !== null && isSelectable(row) && tokens.get(row.path) === row.review?.token
+    earlier !== null && isSelectable(row) && (tokens.get(row.path) === row.review?.token || earlier.kept?.has(row.path))
       ? earlier.selected.has(row.path)
       : earlier?.isRefresh !== true && earlier?.cleared?.has(row.path) !== true && isSafeDefault(row);
   return dropIncomplete(rows, new Set(rows.filter(starts).map(({ path }) => path)));
@@ -95,11 +98,22 @@ export function findChangedRows(rows: readonly ReviewRow[], earlier: readonly Re
   return new Set(rows.filter(({ path, review }) => tokens.get(path) !== review?.token).map(({ path }) => path));
 }
 
+/** Returns the updates whose only change is other data in the target, so that they can be written anyway. */
+export function findBusyRows(rows: readonly ReviewRow[], earlier: readonly ReviewRow[]): Set<string> {
+  const shown = new Map(earlier.map(({ path, review }) => [path, review]));
+  const isBusy = ({ path, review }: ReviewRow): boolean =>
+    shown.get(path)?.token !== review?.token &&
+    coversOverwrite(shown.get(path)?.overwriteToken, review?.overwriteToken);
+  return new Set(rows.filter(isBusy).map(({ path }) => path));
+}
+
 export interface ReviewSettings {
   readonly work: ReviewableJobSpec;
   readonly nodesPerSecondMax: number | null;
   /** The target's jute.maxbuffer. */
   readonly juteMaxBuffer: number;
+  /** Whether every update replaces the data that it finds. On a busy target, the next attempt would meet other rows. */
+  readonly writesAnyway?: boolean;
 }
 
 /** Returns why the selected rows cannot be written in one multi, or null if they can. */
@@ -125,11 +139,13 @@ export function planReviewedJob(
   const writes = rows.filter((row) => isSelectable(row) && (removeExtra || row.action !== 'remove'));
   const selectsAll = rows.length < MAX_REVIEW_ROWS && writes.every(({ path }) => selected.has(path));
   const unselected = writes.filter(({ path, action }) => action !== 'remove' && !selected.has(path)).length;
+  const getToken = ({ review }: ReviewRow): string =>
+    (settings.writesAnyway ? review?.overwriteToken : undefined) ?? review?.token ?? '';
   const work = { ...settings.work, selectsAll, ...(unselected > 0 && { unselected }) };
   return {
     work: work.kind === 'write' ? { ...work, removeExtra } : work,
     selection: {
-      rows: chosen.map(({ path, review }) => ({ path, token: review?.token ?? '' })),
+      rows: chosen.map((row) => ({ path: row.path, token: getToken(row) })),
       createsAfter: unlistedCreates > 0 ? (rows.at(-1)?.path ?? null) : null,
       atomic: findAtomicityObstacle({ rows: chosen, unlistedCreates }, settings) === null,
     },

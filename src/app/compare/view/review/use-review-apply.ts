@@ -1,6 +1,6 @@
 /** Decides whether the selection of a review may be applied, describes it, and starts its job. */
 
-import { computed, onScopeDispose, ref, type Ref } from 'vue';
+import { computed, onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import {
@@ -10,9 +10,18 @@ import {
   MAX_VALUES_WITHOUT_NAME,
 } from '#app/connections/view/stores/connections.ts';
 import { useJobsStore, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
-import { useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-outcome-reporter.ts';
+import { notifyOfJobProblem, useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-outcome-reporter.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
-import { findAtomicityObstacle, isSelectable, planReviewedJob } from './review-selection.ts';
+import { planBusyZnodeCopy } from '../row-selection.ts';
+import type { DifferenceRows } from '../use-difference-rows.ts';
+import {
+  findAtomicityObstacle,
+  findBusyRows,
+  isSelectable,
+  planReviewedJob,
+  type ReviewRow,
+  type ReviewSettings,
+} from './review-selection.ts';
 import { getReviewKind } from './review-text.ts';
 import type { ReviewRequest } from '#app/jobs/view/stores/reviews.ts';
 import type { FinishedPreview, SelectionPlan } from './use-selection-plan.ts';
@@ -22,6 +31,7 @@ import { isUncomparedKind } from '#core/model/job-warnings.ts';
 
 /** The review stays open until an atomic job of at most this size ends, so that a refusal keeps the user's choices. */
 const MAX_NODES_TO_AWAIT = 2_000;
+const MAX_SKIPPED_ROWS_TO_CHECK = 1_000;
 
 interface PreviewState {
   /** It is null while there is nothing to write. */
@@ -31,9 +41,11 @@ interface PreviewState {
   readonly selected: Readonly<Ref<ReadonlySet<string>>>;
   /** Whether the preview is that of the current request and selection, and nothing holds it back. */
   readonly isReady: () => boolean;
-  readonly planning: Pick<SelectionPlan, 'isMerged' | 'verify'>;
+  readonly planning: Pick<SelectionPlan, 'isMerged' | 'verify' | 'busyPaths'>;
+  readonly list: Pick<DifferenceRows, 'selected'>;
   readonly copiesOnlySettings?: () => boolean;
-  readonly refresh: () => Promise<void>;
+  /** Finds out what has changed after a refusal, and keeps the ticks of the rows that can be written anyway. */
+  readonly recheck: () => Promise<void>;
   readonly onStarted: () => void;
 }
 
@@ -131,78 +143,139 @@ function useSelectionSummary({ request, preview, selected }: PreviewState) {
   return { rows, settings, obstacle, counts, isPartialMove, savedPlan, isPartialPlan };
 }
 
+/** Finds the selected updates whose target has other data than was shown. */
+function useBusyRows({ request, planning, list }: PreviewState, rows: Readonly<Ref<readonly ReviewRow[]>>) {
+  /** The rows of the last job that was refused, or that has skipped some. */
+  const refused = shallowRef<readonly ReviewRow[]>([]);
+  watch(
+    () => `${request()?.work.connectionId} ${request()?.work.path}`,
+    () => (refused.value = []),
+  );
+  const busyPaths = computed(() => [
+    ...findBusyRows(rows.value, refused.value).union(new Set(planning.busyPaths.value)),
+  ]);
+
+  function toWriteAnyway(settings: ReviewSettings): ReviewSettings {
+    const parts = [...list.selected.value.values()]
+      .map(planBusyZnodeCopy)
+      .filter((part) => part.settings !== undefined || part.keepsAcl);
+    const work = settings.work.kind === 'write' ? { ...settings.work, parts } : settings.work;
+    return { ...settings, work, writesAnyway: true };
+  }
+
+  return { refused, busyPaths, toWriteAnyway };
+}
+
+/** Whether a job that is no transaction has skipped an update because it had changed. */
+async function hasSkippedUpdate({ jobId, state, counts }: TransferJob, rows: readonly ReviewRow[]): Promise<boolean> {
+  if (state !== 'done' || counts.leave === 0) return false;
+
+  const updates = new Set(rows.filter(({ review }) => review?.overwriteToken !== undefined).map(({ path }) => path));
+  const { items } = await useJobsStore().items(jobId, ['leave'], 0, MAX_SKIPPED_ROWS_TO_CHECK);
+  return items.some(({ path, reason }) => reason === 'changed' && updates.has(path));
+}
+
+/** Starts the job of a selection, and waits for it if it should end soon. */
+async function runReviewedJob(preview: FinishedPreview, rows: readonly ReviewRow[], settings: ReviewSettings) {
+  const connections = useConnectionsStore();
+  const jobs = useJobsStore();
+  /** A job that is paused or cannot connect may never end. It continues in its tab, where it can be cancelled. */
+  const canEndSoon = (job: TransferJob): boolean =>
+    job.state === 'running' ||
+    (job.state === 'waiting' && 'connectionId' in job.work && connections.liveSessions.has(job.work.connectionId));
+
+  const { work, selection, accepts } = planReviewedJob(preview, new Set(rows.map(({ path }) => path)), settings);
+  const started = await jobs.startWriteJob(work, preview.job.jobId, settings.nodesPerSecondMax, {
+    selection,
+    accepts,
+  });
+  const awaitsEnd = selection.atomic && preview.job.nodes <= MAX_NODES_TO_AWAIT;
+  return awaitsEnd ? ((await jobs.waitForEnd(started.jobId, canEndSoon)) ?? started) : waitForQuickJob(started);
+}
+
 export type ReviewApply = ReturnType<typeof useReviewApply>;
 
 export function useReviewApply(state: PreviewState) {
-  const connections = useConnectionsStore();
   const jobs = useJobsStore();
   const reportOutcome = useJobOutcomeReporter();
   const { busy, failure, attempt } = useRequest();
   const consent = useWriteConsent(state);
   const summary = useSelectionSummary(state);
+  const { refused, busyPaths, toWriteAnyway } = useBusyRows(state, summary.rows);
   const hasWork = computed(
     () => state.preview.value?.job.state === 'done' && Object.values(summary.counts.value).some((n) => n > 0),
   );
-  const isPlanned = computed(() => hasWork.value && state.isReady());
+  const isPlanned = computed(() => hasWork.value && state.isReady() && state.planning.busyPaths.value.length === 0);
   const canApply = computed(
     () => isPlanned.value && consent.isGiven.value && !summary.isPartialMove.value && !summary.isPartialPlan.value,
+  );
+  const canWriteAnyway = computed(
+    () => busyPaths.value.length > 0 && hasWork.value && state.isReady() && consent.isGiven.value,
   );
 
   let isOpen = true;
   onScopeDispose(() => (isOpen = false));
-
-  /** A job that is paused or cannot connect may never end. It continues in its tab, where it can be cancelled. */
-  const canEndSoon = (job: TransferJob): boolean =>
-    job.state === 'running' ||
-    (job.state === 'waiting' && 'connectionId' in job.work && connections.liveSessions.has(job.work.connectionId));
 
   const deletion = computed(() => ({
     deleted: summary.counts.value.deletions,
     total: state.preview.value?.job.targetNodes ?? Infinity,
   }));
   const isConfirming = ref<boolean>(false);
+  /** Whether the last click was on "Write anyway". It outlasts the question about a mass deletion. */
+  let writesAnyway = false;
+  const canStart = (): boolean => !busy.value && (writesAnyway ? canWriteAnyway : canApply).value;
 
   /** A merged plan could lack a hazard, so no job starts from one. */
-  async function verifyAndApply(): Promise<void> {
-    if (busy.value || !canApply.value) return;
+  async function verifyAndStart(): Promise<void> {
+    if (!canStart()) return;
 
     let isAsShown = false;
     await attempt(async () => (isAsShown = await state.planning.verify()));
-    if (isAsShown) await apply();
+    if (isAsShown) await start(false);
   }
 
-  async function apply(isConfirmed = false): Promise<void> {
-    if (state.planning.isMerged.value) return verifyAndApply();
+  async function start(isConfirmed: boolean): Promise<void> {
+    if (state.planning.isMerged.value) return verifyAndStart();
 
     const preview = state.preview.value;
     const settings = summary.settings.value;
-    const isReady = !busy.value && canApply.value && preview !== null && settings !== null;
+    const isReady = canStart() && preview !== null && settings !== null;
     isConfirming.value = isReady && !isConfirmed && isMostOfTarget(deletion.value);
     if (!isReady || isConfirming.value) return;
 
     const onApplied = state.request()?.onApplied;
-    const selected = new Set(summary.rows.value.map(({ path }) => path));
+    const rows = summary.rows.value;
+    const chosen = writesAnyway ? toWriteAnyway(settings) : settings;
     await attempt(async () => {
-      const { work, selection, accepts } = planReviewedJob(preview, selected, settings);
       await consent.unlock.value?.run();
-      const started = await jobs.startWriteJob(work, preview.job.jobId, settings.nodesPerSecondMax, {
-        selection,
-        accepts,
-      });
-      const awaitsEnd = selection.atomic && preview.job.nodes <= MAX_NODES_TO_AWAIT;
-      const job = awaitsEnd
-        ? ((await jobs.waitForEnd(started.jobId, canEndSoon)) ?? started)
-        : await waitForQuickJob(started);
-      if (job.failure?.code === 'NothingWritten' && isOpen) {
-        failure.value = job.failure;
-        await Promise.all([jobs.control(job.jobId, 'forget'), state.refresh()]);
-        return;
-      }
+      const job = await runReviewedJob(preview, rows, chosen);
+      if (await staysOpen(job, rows)) return;
+
       state.onStarted();
       await reportOutcome(job, true);
       onApplied?.(job.jobId);
     });
   }
 
-  return { ...consent, ...summary, hasWork, isPlanned, canApply, busy, failure, deletion, isConfirming, apply };
+  /** Keeps the user's choices if the job has written nothing, or has skipped rows that could be written anyway. */
+  async function staysOpen(job: TransferJob, rows: readonly ReviewRow[]): Promise<boolean> {
+    const isRefused = job.failure?.code === 'NothingWritten';
+    const stays = (isRefused || (await hasSkippedUpdate(job, rows))) && isOpen;
+    refused.value = stays ? rows : [];
+    if (!stays) return false;
+
+    failure.value = job.failure ?? null;
+    if (!isRefused) notifyOfJobProblem(job);
+    await Promise.all([isRefused && jobs.control(job.jobId, 'forget'), state.recheck()]);
+    return true;
+  }
+
+  function begin(isAnyway: boolean): Promise<void> {
+    if (!busy.value) writesAnyway = isAnyway;
+    return start(false);
+  }
+
+  const actions = { apply: () => begin(false), writeAnyway: () => begin(true), confirm: () => start(true) };
+  const status = { hasWork, isPlanned, canApply, canWriteAnyway, busyPaths, busy, failure, deletion, isConfirming };
+  return { ...consent, ...summary, ...status, ...actions };
 }

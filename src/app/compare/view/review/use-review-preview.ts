@@ -8,10 +8,10 @@ import { nextTask } from '#app/shared/view/base/time-slicing.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
-import { listLeaves } from '../compare-rows.ts';
-import { planZnodeCopy, type TickChange } from '../row-selection.ts';
+import { listLeaves, type CompareRow } from '../compare-rows.ts';
+import { checksOnlyParts, planZnodeCopy, type TickChange } from '../row-selection.ts';
 import { useDifferenceRows, type DifferenceRows } from '../use-difference-rows.ts';
-import { findChangedRows, listShownRows, preselectRows, type ReviewRow } from './review-selection.ts';
+import { findBusyRows, findChangedRows, listShownRows, preselectRows, type ReviewRow } from './review-selection.ts';
 import { describeReviewSides } from './review-text.ts';
 import { runPreview, useSelectionPlan, type FinishedPreview } from './use-selection-plan.ts';
 
@@ -30,6 +30,17 @@ const ignoreMarks = (row: ReviewRow): ReviewRow =>
 
 const getPlanId = (work: ReviewableJobSpec): string | undefined =>
   work.kind === 'write' ? work.plan?.planId : undefined;
+
+/** Returns the selected rows that stay so after a refusal. Ticked settings need a value that still has rows for them. */
+function findKeptRows(list: DifferenceRows, next: readonly ReviewRow[], earlier: readonly ReviewRow[]): Set<string> {
+  const busy = findBusyRows(
+    next.filter(({ path }) => list.selected.value.has(path)),
+    earlier,
+  );
+  const fitsTicks = ({ path, review }: ReviewRow): boolean =>
+    !checksOnlyParts(list.selected.value.get(path) ?? []) || Boolean(review?.values?.settings?.length);
+  return new Set(next.filter((row) => busy.has(row.path) && fitsTicks(row)).map(({ path }) => path));
+}
 
 function useListing(getWork: () => ReviewableJobSpec) {
   const listing = shallowRef<ReviewListing | null>(null);
@@ -51,7 +62,14 @@ function useListing(getWork: () => ReviewableJobSpec) {
     return ids.some((id) => id !== path && cleared.has(id)) ? ids.filter((id) => !cleared.has(id)) : [path];
   }
 
-  async function show(next: FinishedPreview, signal: AbortSignal): Promise<void> {
+  /** A setting that has begun to differ must not join the ticked ones of its znode. */
+  function clearNewParts(ticked: readonly CompareRow[]): void {
+    const znode = list.writable.value.get(ticked[0]?.path ?? '');
+    if (znode === undefined || !checksOnlyParts(ticked)) return;
+    for (const { id } of znode.parts) if (!ticked.some((leaf) => leaf.id === id)) cleared.add(id);
+  }
+
+  async function show(next: FinishedPreview, signal: AbortSignal, isAfterRefusal: boolean): Promise<void> {
     const planId = getPlanId(next.work);
     // What the user has cleared does not carry over to a plan or from one.
     const last = listing.value && getPlanId(listing.value.work) === planId ? listing.value : null;
@@ -59,13 +77,15 @@ function useListing(getWork: () => ReviewableJobSpec) {
     // An earlier list has ticks that the user could change meanwhile.
     const pauses = listing.value === null && next.rows.length > MAX_ROWS_IN_ONE_TASK;
     const isRefresh = last?.work === next.work && last.job.state === 'done';
-    const earlier = last && { rows: last.rows, selected: new Set(list.selected.value.keys()), cleared, isRefresh };
+    const ticked = list.selected.value;
+    const kept = findKeptRows(list, isAfterRefusal ? next.rows : [], last?.rows ?? []);
+    const earlier = last && { rows: last.rows, selected: new Set(ticked.keys()), cleared, isRefresh, kept };
     const paths =
       planId === undefined
         ? preselectRows(next.rows.map(ignoreMarks), earlier)
         : preselectRows(next.rows, earlier, true);
 
-    const altered = last ? findChangedRows(next.rows, last.rows) : new Set<string>();
+    const altered = last ? findChangedRows(next.rows, last.rows).difference(kept) : new Set<string>();
     const own = [...list.selected.value.values()]
       .flat()
       .filter(({ id, path }) => last !== null && list.ticks.value.own.has(id) && !altered.has(path));
@@ -84,6 +104,7 @@ function useListing(getWork: () => ReviewableJobSpec) {
     if (pauses) await nextTask();
     if (signal.aborted) return;
 
+    for (const path of kept) clearNewParts(ticked.get(path) ?? []);
     list.ticks.value = { ids: new Set([...paths].flatMap(listUnclearedIds)), own: new Set(own.map(({ id }) => id)) };
     if (pauses) await nextTask();
     if (!signal.aborted) listing.value = { ...next, shownRows, changed };
@@ -153,13 +174,15 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
   const { planning, preview } = usePartialWrites(list, () => listing.value);
   const runningJob = computed(() => (isLoading.value ? jobs.byId.get(jobId.value) : undefined));
 
-  async function refresh(): Promise<void> {
+  async function reload(isAfterRefusal: boolean): Promise<void> {
     const work = getWork();
     await load(async (signal) => {
       const [next] = await Promise.all([runPreview(work, signal, (id) => (jobId.value = id)), formats.whenLoaded()]);
-      if (!signal.aborted) await show(next, signal);
+      if (!signal.aborted) await show(next, signal, isAfterRefusal);
     });
   }
+  const refresh = () => reload(false);
+  const recheck = () => reload(true);
 
   watch(getWork, refresh, { immediate: true });
   // The backend keeps only the latest previews, and the diffs are read through this one.
@@ -174,5 +197,6 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
     return isListed && planning.isReady.value && (planning.plan.value?.job.state ?? 'done') === 'done';
   }
 
-  return { listing, preview, sides, list, planning, selected, runningJob, isLoading, failure, isReady, refresh };
+  const loading = { runningJob, isLoading, failure, refresh, recheck };
+  return { ...loading, listing, preview, sides, list, planning, selected, isReady };
 }

@@ -4,12 +4,13 @@ import { computed, onBeforeUnmount, shallowRef, watch } from 'vue';
 import type { ReviewableJobSpec, TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
 import { isJobActive, useJobsStore, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
 import { MAX_REVIEW_ROWS } from '#app/jobs/contract/review.ts';
+import { ignoreDataVersion } from '#core/transfer/write/tokens.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import type { DifferenceRows } from '../use-difference-rows.ts';
 import { findAffectedJobs, isAsShown, isWorthMerging, mergePlans, toKey, type SelectionPreview } from './plan-merge.ts';
-import { isSelectable, type ReviewList, type ReviewRow } from './review-selection.ts';
+import { findBusyRows, findChangedRows, isSelectable, type ReviewList, type ReviewRow } from './review-selection.ts';
 
 const PAGE_SIZE = 1_000;
 /** Each plan opens its own sessions, so ticks in quick succession share one. */
@@ -81,6 +82,8 @@ export interface KeptPlan extends Plan {
   readonly listingId: string | undefined;
   /** Set if it has replaced a merged plan that the user was about to apply, and differs from that. */
   readonly isRevised?: boolean;
+  /** Set if it has replaced a plan whose job was refused. These rows have another write or a new warning. */
+  readonly altered?: ReadonlySet<string>;
 }
 
 const listJobIds = (plan: Plan | null): string[] =>
@@ -168,25 +171,44 @@ function useKeptPlan({ list, work, listingId, showsDiffs }: PlanSource) {
   return { plan, isCurrent, busy, failure, update, refresh };
 }
 
+/** Whether a planned update differs from its row only in the data of the target. */
+function isBusy(
+  { review, differences }: ReviewRow,
+  shown: TransferZnodeResult,
+  versions: NonNullable<TransferZnodeResult['versions']>,
+): boolean {
+  if (review?.overwriteToken === undefined || review.versions?.a !== versions.a) return false;
+
+  const isSameZnode = ignoreDataVersion(review.versions.b) === ignoreDataVersion(versions.b);
+  return isSameZnode && differences.every((each) => shown.differences.includes(each));
+}
+
+/** Returns the checked znodes that a plan has found in another state than their rows show. */
+function findChanges({ list, getShownVersions }: PlanSource, plan: KeptPlan | null) {
+  const changes = { busy: [] as string[], outdated: [] as string[] };
+  for (const row of plan?.rows.filter(isSelectable) ?? []) {
+    const shown = list.selected.value.has(row.path) ? list.writable.value.get(row.path)?.item : undefined;
+    const versions = shown && getShownVersions(shown);
+    if (!versions || toKey(versions) === toKey(row.review?.versions)) continue;
+
+    const mayOverwrite = isBusy(row, shown, versions) && plan?.altered?.has(row.path) !== true;
+    changes[mayOverwrite ? 'busy' : 'outdated'].push(row.path);
+  }
+  return changes;
+}
+
 export type SelectionPlan = ReturnType<typeof useSelectionPlan>;
 
 export function useSelectionPlan(source: PlanSource) {
-  const { list, getShownVersions } = source;
   const { t } = useText();
   const toasts = useToastsStore();
   const { plan, isCurrent, busy, failure, update, refresh } = useKeptPlan(source);
 
   const byPath = computed(() => new Map(plan.value?.rows.map((row) => [row.path, row])));
-  /** The checked znodes that the plan has found in another state than their rows show. */
-  const outdated = computed(() =>
-    (isCurrent.value ? (plan.value?.rows ?? []) : [])
-      .filter((row) => {
-        const shown = list.writable.value.get(row.path)?.item;
-        const versions = shown && list.selected.value.has(row.path) && getShownVersions(shown);
-        return isSelectable(row) && versions && toKey(versions) !== toKey(row.review?.versions);
-      })
-      .map(({ path }) => path),
-  );
+  const changes = computed(() => findChanges(source, isCurrent.value ? plan.value : null));
+  /** These must be compared again, whereas the busy ones can also be written anyway. */
+  const outdated = computed(() => changes.value.outdated);
+  const busyPaths = computed(() => changes.value.busy);
   const isPlanning = computed(() => (!isCurrent.value || busy.value) && failure.value === null);
   const isReady = computed(() => isCurrent.value && outdated.value.length === 0);
   const isMerged = computed(() => plan.value?.merge !== undefined);
@@ -195,6 +217,18 @@ export function useSelectionPlan(source: PlanSource) {
   function getJobId(path: string): string | undefined {
     const latest = plan.value?.merge?.latest;
     return (latest?.rows.some((row) => row.path === path) ? latest : plan.value)?.job.jobId;
+  }
+
+  /** Plans the same selection again, after its job was refused. */
+  async function recheck(): Promise<void> {
+    const refused = plan.value;
+    if (refused === null) return;
+
+    await update(async (signal) => {
+      const whole = await planWhole(refused.work, signal);
+      const altered = findChangedRows(whole.rows, refused.rows).difference(findBusyRows(whole.rows, refused.rows));
+      return { ...whole, key: refused.key, listingId: refused.listingId, altered };
+    }, 0);
   }
 
   /** Replaces a merged plan with that of the whole selection, and returns whether the user has seen the same. */
@@ -211,5 +245,6 @@ export function useSelectionPlan(source: PlanSource) {
     return hasEnded && plan.value?.isRevised === false;
   }
 
-  return { plan, byPath, outdated, isPlanning, isReady, isMerged, failure, refresh, getJobId, verify };
+  const state = { plan, byPath, outdated, busyPaths, isPlanning, isReady, isMerged, failure };
+  return { ...state, refresh, recheck, getJobId, verify };
 }

@@ -19,6 +19,13 @@ export const jobReviewMessages = {
   outdated: '{n} selected {n|znode has|znodes have} changed since {n|its row was|their rows were} listed: {names}.',
   revised: 'Nothing was written, because the final check of the selection had a different result. Review it again.',
   unverified: 'Nothing was written, because the final check of the selection did not finish.',
+  busy: {
+    refused:
+      'Nothing was written, because {n} selected {n|znode has|znodes have} changed in the target: {names}. Writing anyway replaces the newest values, and saves them for the undo.',
+    changed:
+      '{n} selected {n|znode has|znodes have} changed in the target: {names}. Writing anyway replaces the newest values, and saves them for the undo.',
+    write: 'Write anyway',
+  },
   compareAgain: 'Compare again',
   unwritable: '{n} selected {n|znode is|znodes are} skipped: {names}.',
   marked: {

@@ -22,6 +22,12 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
   outdated: '{n} 个所选节点在列出之后已被修改：{names}。',
   revised: '对所选内容的最终检查得到了不同的结果，因此未写入任何内容。请重新核对。',
   unverified: '对所选内容的最终检查未完成，因此未写入任何内容。',
+  busy: {
+    refused:
+      '目标中有 {n} 个所选节点已被修改，因此未写入任何内容：{names}。仍然写入会替换最新的值，并保存这些值以便撤销。',
+    changed: '目标中有 {n} 个所选节点已被修改：{names}。仍然写入会替换最新的值，并保存这些值以便撤销。',
+    write: '仍然写入',
+  },
   compareAgain: '重新比较',
   unwritable: '将跳过 {n} 个所选节点：{names}。',
   marked: {
