@@ -211,7 +211,8 @@ async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<Jo
   const { operationId } = first.operation;
   const path = findCommonRootOfOperation(first.operation);
   const moves = createMoveLookup(deps, sides);
-  const options = { conflicts, accepts, keepCounters, allowsPartial, isStrict, moves };
+  const { shown, writesAnyway } = request;
+  const options = { conflicts, shown, writesAnyway, accepts, keepCounters, allowsPartial, isStrict, moves };
   return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, async (listeners, jobId) => {
     const sequence = new JobSequence();
     const prepare = async (side: UndoSide, selected: readonly number[] | null) => {

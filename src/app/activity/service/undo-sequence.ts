@@ -24,6 +24,7 @@ export function joinPreviews(first: UndoPreview, second: UndoPreview, isOneConne
     ...first,
     items: [...first.items, ...later.map((item) => ({ ...item, index: item.index + nextIndex }))],
     total: first.total + second.total - (second.items.length - later.length),
+    ...(first.shown && { shown: [...first.shown, ...(second.shown ?? [])] }),
     ...(parents.length > 0 && { parents }),
     ...(substitutes.length > 0 && { substitutes }),
     undoBytes: first.undoBytes + second.undoBytes,

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Previews an undo, and asks how to handle znodes that have changed since the operation. */
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, nextTick, ref, shallowRef, watch } from 'vue';
 import type { HazardKind } from '#core/model/hazards.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { formatPathsInText } from '#core/values/readable-names.ts';
@@ -24,7 +24,7 @@ import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator
 import Select from '../../shared/view/components/base/Select.vue';
 import { useRequest } from '../../shared/view/base/use-request.ts';
 import JobRoute from '../../jobs/view/JobRoute.vue';
-import { useJobOutcomeReporter } from '../../jobs/view/use-job-outcome-reporter.ts';
+import { useJobOutcomeReporter, waitForQuickJob } from '../../jobs/view/use-job-outcome-reporter.ts';
 import { formatOperationName, formatOperationPath } from '../../history/view/operation-text.ts';
 import { findOriginalWrite } from '../../jobs/view/activity-entries.ts';
 import { getUndoVerb } from './activity-actions.ts';
@@ -40,6 +40,8 @@ import {
   listUndoWarnings,
   mayHaveConflicts,
 } from './undo-summary.ts';
+import { useUndoOverwrite } from './use-undo-overwrite.ts';
+import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import Button from '../../shared/view/components/base/Button.vue';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import HistorySpaceWarning from '../../history/view/HistorySpaceWarning.vue';
@@ -170,10 +172,25 @@ watch(
   },
 );
 
-async function undo(): Promise<void> {
+const { notice, canWriteAnyway, noteRefusal } = useUndoOverwrite(preview, () => {
+  // The consent was given for the earlier preview.
+  isAclChecked.value = false;
+  isTableChecked.value = false;
+  // The watchers start their own load first, which this one replaces.
+  return nextTick(loadPreview);
+});
+
+/** Returns `incomplete` if a znode has changed after the preview, which is then loaded again. */
+async function undo(signal: AbortSignal, writesAnyway = false): Promise<'incomplete' | undefined> {
+  const seen = preview.value;
   const allowsPartial = preview.value !== null && hasSkippedEntries(preview.value);
   const isStrict = preview.value === null || isStrictUndo(preview.value);
-  await reportJobOutcome(await history.undo({ ...toRequest(), allowsPartial, isStrict }));
+  const request = { ...toRequest(), allowsPartial, isStrict, shown: seen?.shown, writesAnyway };
+  const job = await waitForQuickJob(await history.undo(request));
+  if (seen !== null && !signal.aborted && (await noteRefusal(job, seen))) return 'incomplete';
+
+  await reportJobOutcome(job, true);
+  return undefined;
 }
 </script>
 
@@ -201,6 +218,7 @@ async function undo(): Promise<void> {
     <p v-else-if="connectionIds.length > 1" class="sentence">
       {{ t('activity.onEnsembles', { names: connectionIds.map((id) => connections.byId.get(id)?.name).join(' → ') }) }}
     </p>
+    <NoticeBar v-if="notice" severity="warning" :text="notice" />
     <div v-if="preview" :title="describeRecreation(operation, preview)">
       <p v-for="warning in listUndoWarnings(operation, preview)" :key="warning" class="warning text-warning">
         {{ warning }}
@@ -241,6 +259,11 @@ async function undo(): Promise<void> {
     <template v-if="aclConsent">
       <p v-for="text in describeSubstitutes(substitutes)" :key="text" class="warning text-warning">{{ text }}</p>
       <Checkbox v-model="isAclChecked" :label="t(`history.${aclConsent}`)" />
+    </template>
+    <template v-if="canWriteAnyway && !unlock" #buttons="{ run, blocked }">
+      <Button :disabled="blocked || !canUndo" @click="run((signal) => undo(signal, true))">{{
+        t('history.writeAnyway')
+      }}</Button>
     </template>
     <template v-if="skip && (previewFailure || targetMismatch)" #aside>
       <Button @click="skip">{{ t('history.skip') }}</Button>

@@ -13,7 +13,7 @@ import type { HistoryOperation, UndoPreview } from '../../history/view/stores/hi
 import { getUndoVerb } from './activity-actions.ts';
 
 /** The reasons for skipping a znode that the user can override. */
-const CONFLICT_REASONS: readonly (string | null)[] = ['changed', 'exists', 'unconfirmed', 'vanished'];
+export const CONFLICT_REASONS: readonly (string | null)[] = ['changed', 'exists', 'unconfirmed', 'vanished'];
 
 const MAX_NAMED_PARENTS = 3;
 

@@ -137,6 +137,10 @@ export const HistoryEntry = v.object({
 });
 export type HistoryEntry = v.InferOutput<typeof HistoryEntry>;
 
+/** The state in which the preview of an operation's undo has found a znode: its version key, or '' if it was missing. */
+const ShownZnode = v.object({ operationId: v.string(), path: NodePathSchema, token: v.string() });
+export type ShownZnode = v.InferOutput<typeof ShownZnode>;
+
 /** The predicted result of an undo. */
 export const UndoPreview = v.object({
   /** The first entries in the order of the undo, each checked against the znode's current state. */
@@ -151,6 +155,8 @@ export const UndoPreview = v.object({
       isAclOnly: v.optional(v.literal(true)),
     }),
   ),
+  /** The checked znodes, for `UndoRequest.shown`. Only a preview with `overwrite` has them. */
+  shown: v.optional(v.array(ShownZnode)),
   /** The number of entries that are not undone yet, including those that are not in `items`. */
   total: CountSchema,
   /** The parents that no longer exist, and that the undo creates without data. `acl` is inferred, and for display. */
@@ -197,6 +203,10 @@ const UndoRequestSchema = v.object({
   laterSides: v.optional(v.array(v.object({ connectionId: v.string(), operationId: v.string() }))),
   indexes: v.nullable(v.array(CountSchema)),
   conflicts: v.picklist(['leave', 'overwrite']),
+  /** Limits `overwrite` to the states that a preview has shown. One of these znodes that has changed is left. */
+  shown: v.optional(v.array(ShownZnode)),
+  /** Whether an old value also replaces data that was set after the preview. */
+  writesAnyway: v.optional(v.boolean()),
   /** Whether the user has confirmed the connection's target, although it is not the recorded one. */
   confirmTarget: v.optional(v.boolean()),
   /** Whether the user accepts that only a part of an atomic operation is undone. */

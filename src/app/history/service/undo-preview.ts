@@ -4,8 +4,9 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { completeIdentities } from '#core/client/explain-denial.ts';
 import { HazardGate } from '#core/transfer/hazard-gate.ts';
+import { getStatVersionKey } from '#core/transfer/write/before-images.ts';
 import { toZnodeDetails } from '../../shared/service/znodes/full-node.ts';
-import { isAtomicOperation, type UndoPreview, type UndoRequest } from '../contract/history.ts';
+import { isAtomicOperation, type ShownZnode, type UndoPreview, type UndoRequest } from '../contract/history.ts';
 import { findOnlyCopy } from './only-copies.ts';
 import { isUndoWrite, UndoPredictor, type UndoStep } from './predict-undo.ts';
 import { isPlaceholderBeforeImage } from './read-before-image.ts';
@@ -57,6 +58,15 @@ function toItems(steps: readonly UndoStep[]): UndoPreview['items'] {
   });
 }
 
+/** A path can have several entries, and only the first one sees the znode as it is now. */
+function listShownZnodes(operationId: string, steps: readonly UndoStep[]): ShownZnode[] {
+  return [...Map.groupBy(steps, ({ entry }) => entry.path)].map(([path, [first]]) => ({
+    operationId,
+    path,
+    token: first?.current ? getStatVersionKey(first.current.stat) : '',
+  }));
+}
+
 /**
  * Checks the first entries of an undo against the current znodes. The undo repeats these checks when it runs.
  *
@@ -102,6 +112,7 @@ export async function previewUndo(
   return {
     items: toItems(steps),
     total,
+    ...(conflicts === 'overwrite' && { shown: listShownZnodes(operationId, allSteps) }),
     ...(parents.length > 0 && {
       parents: parents.map(({ path, acl }) => ({ path, acl: acl.map(formatAcl).join(',') })),
     }),

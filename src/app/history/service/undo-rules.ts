@@ -15,6 +15,8 @@ import type { HazardGate } from '#core/transfer/hazard-gate.ts';
 import { areBothParentsWithoutData, isSameNodeData, type NodeDifference } from '#core/transfer/record.ts';
 import { getEffectivePermissions } from '#core/model/acl-rights.ts';
 import { aclExposesData, wouldExposeValue } from '#core/transfer/write/acl-rules.ts';
+import { getStatVersionKey } from '#core/transfer/write/before-images.ts';
+import { ignoreAclVersion, ignoreDataVersion } from '#core/transfer/write/tokens.ts';
 import type { Recreation } from '../contract/stored-changes.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { findUndoObstacle, isPlaceholderBeforeImage } from './read-before-image.ts';
@@ -52,6 +54,10 @@ export interface UndoDecisionInput {
   readonly identities: readonly Id[];
   /** The user's choice for znodes that another client has changed since the operation. */
   readonly conflicts: 'leave' | 'overwrite';
+  /** The tokens of `UndoRequest.shown`, by path. */
+  readonly shown?: ReadonlyMap<string, string>;
+  /** See `UndoRequest.writesAnyway`. */
+  readonly writesAnyway?: boolean | undefined;
   /** Whether data and children are still being restored. Some ACL changes must wait until that is done. */
   readonly contentPending: boolean;
   /** An entry may be decided several times, so it may raise its hazard repeatedly. */
@@ -131,10 +137,11 @@ const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null }
  * @throws HazardRefusal if the entry has a hazard that stops the undo.
  */
 export function decideUndo(
-  rules: UndoDecisionInput,
+  input: UndoDecisionInput,
   entry: JournalEntry,
   current: CurrentZnodeAtUndoPath | null,
 ): UndoDecision {
+  const rules: UndoDecisionInput = isAsShown(input, entry, current) ? input : { ...input, conflicts: 'leave' };
   if (entry.action === 'create' && isPlaceholderBeforeImage(entry)) return createUndoSkippedOutcome('unconfirmed');
   if (entry.action === 'create')
     return current === null ? createUndoSuccessOutcome('same') : decideRemoval(rules, entry, current);
@@ -144,6 +151,24 @@ export function decideUndo(
   if (current === null) return mayRecreate(rules, entry) ? 'recreate' : createUndoSkippedOutcome('vanished');
   if (isPlaceholderBeforeImage(current.image)) return NO_AUTH;
   return entry.action === 'setData' ? decideData(rules, entry, current) : decideAcl(rules, entry, current);
+}
+
+/** An update compares only the version that it replaces, because the undo itself may have set the other one. */
+function isAsShown(
+  { shown, writesAnyway }: UndoDecisionInput,
+  { path, action }: JournalEntry,
+  current: CurrentZnodeAtUndoPath | null,
+): boolean {
+  const token = shown?.get(path);
+  if (token === undefined) return true;
+
+  const now = current === null ? '' : getStatVersionKey(current.image.stat);
+  const ignoresData = action === 'setAcl' || (action === 'setData' && writesAnyway === true);
+  const narrow = (key: string): string => {
+    const ofData = action === 'setData' ? ignoreAclVersion(key) : key;
+    return ignoresData ? ignoreDataVersion(ofData) : ofData;
+  };
+  return narrow(now) === narrow(token);
 }
 
 /** The record suffices if it has both the data and the ACL. That of an ACL change often lacks the data. */

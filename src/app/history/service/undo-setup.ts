@@ -3,7 +3,7 @@
 import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import type { HazardKind } from '#core/model/hazards.ts';
 import type { JobOptions } from '#core/transfer/api.ts';
-import type { HistoryOperation } from '../contract/history.ts';
+import type { HistoryOperation, ShownZnode } from '../contract/history.ts';
 import { findCommonRootOfOperation } from '../core/changes.ts';
 import type { UndoJournal } from './journal.ts';
 import { findGuardedAcls } from './later-values.ts';
@@ -15,13 +15,15 @@ import { TemporaryUndoAcls } from './undo-acls.ts';
 import { planUndo, type UndoPlan } from './undo-plan.ts';
 import type { UndoDecisionInput } from './undo-rules.ts';
 
-export interface UndoOptions extends Pick<UndoDecisionInput, 'conflicts'> {
+export interface UndoOptions extends Pick<UndoDecisionInput, 'conflicts' | 'writesAnyway'> {
   readonly journal: UndoJournal;
   readonly operationId: string;
   /** The indexes of the entries to undo, or null for all entries. */
   readonly indexes: ReadonlySet<number> | null;
   /** The hazards that the user has accepted. The default is none. */
   readonly accepts?: readonly HazardKind[] | undefined;
+  /** See `UndoRequest.shown`. */
+  readonly shown?: readonly ShownZnode[] | undefined;
   readonly moves?: MoveLookup | undefined;
   /** The side of the same change that the same undo reverts before this one, as it was until then. */
   readonly earlierSide?: HistoryOperation | undefined;
@@ -58,7 +60,7 @@ export async function loadUndo(options: UndoOptions): Promise<PlannedUndo> {
 }
 
 export async function createPredictionInput(
-  { options: { journal, conflicts }, operation, plan }: PlannedUndo,
+  { options: { journal, conflicts, shown = [], writesAnyway }, operation, plan }: PlannedUndo,
   session: UndoSession,
   hasOnlyCopies: boolean,
 ): Promise<UndoPredictionInput> {
@@ -75,6 +77,8 @@ export async function createPredictionInput(
     tools,
     identities,
     conflicts,
+    shown: new Map(shown.filter((each) => each.operationId === operationId).map(({ path, token }) => [path, token])),
+    writesAnyway,
     hazards,
     contentPending: false,
     operationId,

@@ -39,6 +39,9 @@ export const historyMessages = {
   damaged: '{n} {n|change|changes} cannot be undone, because {n|its record is|their records are} corrupt.',
   conflicts: 'If a znode was changed later',
   conflictChoices: { leave: 'Skip', overwrite: 'Overwrite', delete: 'Delete anyway' },
+  changedAfterPreview:
+    '{n} {n|znode has|znodes have} changed after the preview, and {n|was|were} not undone: {names}. The preview is now up to date.',
+  writeAnyway: 'Write anyway',
   confirmTarget: 'Undo the change on {servers} anyway',
   counterSteps:
     'An application depends on the sequence counter or version of {paths}. Restoring that takes {steps} steps, each of which triggers watches.',

@@ -39,6 +39,8 @@ export const historyMessages: TranslationOf<typeof enHistory> = {
   damaged: '{n} 项变更的记录已损坏，无法撤销。',
   conflicts: '与后续变更冲突时',
   conflictChoices: { leave: '跳过', overwrite: '覆盖', delete: '仍然删除' },
+  changedAfterPreview: '{n} 个节点在预览之后发生了变化，因此未撤销：{names}。预览现已更新。',
+  writeAnyway: '仍然写入',
   confirmTarget: '仍在 {servers} 上撤销此变更',
   counterSteps: '有应用依赖 {paths} 的顺序计数器或版本号。恢复需要 {steps} 步，每一步都会触发监听。',
   counters: '计数器和版本号',
