@@ -1,8 +1,8 @@
 /** Ties an undo with Overwrite to its preview, and finds the values that the user may overwrite anyway. */
 
-import { computed, shallowRef, type Ref } from 'vue';
+import { computed, ref, shallowRef, type Ref } from 'vue';
 import { formatWarningPaths } from '#core/model/job-warnings.ts';
-import { ignoreDataVersion } from '#core/transfer/write/tokens.ts';
+import { ignoreDataVersion } from '#core/model/token-comparison.ts';
 import { formatPathsInText } from '#core/values/readable-names.ts';
 import type { ShownZnode, UndoPreview } from '../../history/contract/history.ts';
 import { countWrittenNodes, useJobsStore, type TransferJob } from '../../jobs/view/stores/jobs.ts';
@@ -20,6 +20,7 @@ export function useUndoOverwrite(preview: Readonly<Ref<UndoPreview | null>>, rel
   const jobs = useJobsStore();
   /** The tokens with which the last attempt was refused, by `toKey`. */
   const refused = shallowRef<ReadonlyMap<string, string>>(new Map());
+  const hasWritten = ref<boolean>(false);
 
   const changed = computed(() =>
     (preview.value?.shown ?? []).filter((each) => (refused.value.get(toKey(each)) ?? each.token) !== each.token),
@@ -37,7 +38,9 @@ export function useUndoOverwrite(preview: Readonly<Ref<UndoPreview | null>>, rel
     const paths = changed.value.slice(0, MAX_NAMED).map(({ path }) => path);
     return n === 0
       ? undefined
-      : count('history.changedAfterPreview', n, { names: formatPathsInText(formatWarningPaths({ count: n, paths })) });
+      : count(hasWritten.value ? 'history.skippedAfterPreview' : 'history.refusedAfterPreview', n, {
+          names: formatPathsInText(formatWarningPaths({ count: n, paths })),
+        });
   });
 
   /** Returns whether the job has left a znode that the preview had shown as overwritten, and then reloads that. */
@@ -50,10 +53,11 @@ export function useUndoOverwrite(preview: Readonly<Ref<UndoPreview | null>>, rel
     if (countConflicts(items) <= countConflicts(predicted)) return false;
 
     refused.value = new Map(shown.map((each) => [toKey(each), each.token]));
+    hasWritten.value = countWrittenNodes(job) > 0;
     await reload();
     if (changed.value.length === 0) return false;
 
-    if (countWrittenNodes(job) > 0) notifyOfJobProblem(job);
+    if (hasWritten.value) notifyOfJobProblem(job);
     return true;
   }
 

@@ -16,7 +16,7 @@ import { areBothParentsWithoutData, isSameNodeData, type NodeDifference } from '
 import { getEffectivePermissions } from '#core/model/acl-rights.ts';
 import { aclExposesData, wouldExposeValue } from '#core/transfer/write/acl-rules.ts';
 import { getStatVersionKey } from '#core/transfer/write/before-images.ts';
-import { ignoreAclVersion, ignoreDataVersion } from '#core/transfer/write/tokens.ts';
+import { ignoreAclVersion, ignoreDataVersion } from '#core/model/token-comparison.ts';
 import type { Recreation } from '../contract/stored-changes.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { findUndoObstacle, isPlaceholderBeforeImage } from './read-before-image.ts';

@@ -6,6 +6,7 @@
 
 import { needsExplicitSelection } from '../../model/hazards.ts';
 import { compareInTraversalOrder, isInRelativeSubtree } from '../../model/relative-path.ts';
+import { coversOverwrite } from '../../model/token-comparison.ts';
 import type { ReviewSelection } from '../api.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord } from '../source.ts';
@@ -20,14 +21,7 @@ import {
   type WriteRule,
   type ZnodeStep,
 } from './step.ts';
-import {
-  computeOverwriteToken,
-  computeToken,
-  coversOverwrite,
-  hasOtherSource,
-  hasTargetState,
-  isOverwriteToken,
-} from './tokens.ts';
+import { computeOverwriteToken, computeToken, hasOtherSource, hasTargetState, isOverwriteToken } from './tokens.ts';
 
 const CHANGED_AFTER_REVIEW = 'the znode changed after the preview';
 export const SOURCE_CHANGED = 'the source changed after the preview';

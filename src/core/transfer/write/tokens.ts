@@ -3,6 +3,7 @@
 import { encodeUtf8 } from '../../base/utf8.ts';
 import type { Acl } from '../../model/acl.ts';
 import { needsExplicitSelection } from '../../model/hazards.ts';
+import { ignoreDataVersion } from '../../model/token-comparison.ts';
 import { hashAcl, hashNodeData } from '../hashes.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
@@ -43,10 +44,6 @@ export function computeToken(tools: TransferPlatformUtils, step: ZnodeStep): str
 export const hasTargetState = (token: string, current: NodeRecord): boolean =>
   token.split(' ')[1] === getZnodeVersionKey(current);
 
-/** Turns a key of `getZnodeVersionKey` into one that stays the same while only the data is set. */
-export const ignoreDataVersion = (versionKey: string): string => versionKey.replace(/:.*:/, ':*:');
-export const ignoreAclVersion = (versionKey: string): string => versionKey.replace(/:[^:]*$/, ':*');
-
 /**
  * Identifies an update for "Write anyway": its znode at any data version, its source, and each of its warnings. The
  * result of copying single settings depends on the target, so this token describes the source's whole value instead.
@@ -68,11 +65,6 @@ export function computeOverwriteToken(tools: TransferPlatformUtils, step: ZnodeS
 }
 
 export const isOverwriteToken = (token: string | undefined): token is string => token?.startsWith(OVERWRITE) === true;
-
-/** Whether the overwrite token `now` has no write and no warning that `shown` lacks. */
-export function coversOverwrite(shown: string | null | undefined, now: string | null | undefined): boolean {
-  return shown != null && now != null && new Set(now.split(' ')).isSubsetOf(new Set(shown.split(' ')));
-}
 
 /** Whether the source is why a step no longer has this token. If both sides have changed, that may go unnoticed. */
 export function hasOtherSource(tools: TransferPlatformUtils, step: ZnodeStep, token: string): boolean {

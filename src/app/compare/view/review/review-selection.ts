@@ -3,7 +3,7 @@
 import { findMultiObstacle, type AtomicityObstacle } from '#core/model/atomicity.ts';
 import { listShownHazards, needsExplicitSelection, type HazardKind } from '#core/model/hazards.ts';
 import { getRelativeParent } from '#core/model/relative-path.ts';
-import { coversOverwrite } from '#core/transfer/write/tokens.ts';
+import { coversOverwrite } from '#core/model/token-comparison.ts';
 import { dropIncomplete } from '../difference-selection.ts';
 import type { ReviewableJobSpec, TransferZnodeDetails, TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
 import { MAX_REVIEW_ROWS, type ReviewSelection } from '#app/jobs/contract/review.ts';

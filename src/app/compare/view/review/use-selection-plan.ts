@@ -4,7 +4,7 @@ import { computed, onBeforeUnmount, shallowRef, watch } from 'vue';
 import type { ReviewableJobSpec, TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
 import { isJobActive, useJobsStore, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
 import { MAX_REVIEW_ROWS } from '#app/jobs/contract/review.ts';
-import { ignoreDataVersion } from '#core/transfer/write/tokens.ts';
+import { ignoreDataVersion } from '#core/model/token-comparison.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';

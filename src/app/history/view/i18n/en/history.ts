@@ -39,8 +39,10 @@ export const historyMessages = {
   damaged: '{n} {n|change|changes} cannot be undone, because {n|its record is|their records are} corrupt.',
   conflicts: 'If a znode was changed later',
   conflictChoices: { leave: 'Skip', overwrite: 'Overwrite', delete: 'Delete anyway' },
-  changedAfterPreview:
-    '{n} {n|znode has|znodes have} changed after the preview, and {n|was|were} not undone: {names}. The preview is now up to date.',
+  refusedAfterPreview:
+    'Nothing was written, because {n} {n|znode has|znodes have} changed after the preview: {names}. This is a new preview.',
+  skippedAfterPreview:
+    '{n} {n|znode has|znodes have} changed after the preview, and {n|was|were} not undone: {names}. This is a new preview.',
   writeAnyway: 'Write anyway',
   confirmTarget: 'Undo the change on {servers} anyway',
   counterSteps:
