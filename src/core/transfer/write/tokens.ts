@@ -74,6 +74,7 @@ export function hasOtherSource(tools: TransferPlatformUtils, step: ZnodeStep, to
   if (!isOverwriteToken(token)) return hasTargetState(token, current);
 
   const findData = (each: string | null) => each?.split(' ').find((part) => part.startsWith(DATA_PART));
-  const [shown, now] = [findData(token), findData(computeOverwriteToken(tools, step))];
+  const shown = findData(token);
+  const now = findData(computeOverwriteToken(tools, step));
   return step.source === null || (shown !== undefined && now !== undefined && shown !== now);
 }
