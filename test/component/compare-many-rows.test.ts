@@ -74,7 +74,7 @@ test('Apply finds a checked row that has changed since it was planned, and the o
   await countRequests('changed');
 
   await click('Copy 151 znodes');
-  await waitForText('1 selected znode has changed since its row was listed: /b/z-7');
+  await waitForText('1 selected znode has changed in the target: /b/z-7');
   await waitForText('Nothing was written');
   expect([read('/b/changed'), await isDisabled('Copy 151 znodes')]).toEqual(['2', true]);
 
