@@ -39,6 +39,11 @@ export const historyMessages = {
   damaged: '{n} {n|change|changes} cannot be undone, because {n|its record is|their records are} corrupt.',
   conflicts: 'If a znode was changed later',
   conflictChoices: { leave: 'Skip', overwrite: 'Overwrite', delete: 'Delete anyway' },
+  refusedAfterPreview:
+    'Nothing was written, because {n} {n|znode has|znodes have} changed after the preview: {names}. This is a new preview.',
+  skippedAfterPreview:
+    '{n} {n|znode has|znodes have} changed after the preview, and {n|was|were} not undone: {names}. This is a new preview.',
+  writeAnyway: 'Write anyway',
   confirmTarget: 'Undo the change on {servers} anyway',
   counterSteps:
     'An application depends on the sequence counter or version of {paths}. Restoring that takes {steps} steps, each of which triggers watches.',
