@@ -90,6 +90,20 @@ export interface MatchDeletionSpec extends MatchDeletionOptions {
 /** The state of a znode on each side. It is empty if the side lacks the znode or its stat. */
 export type ZnodeVersions = Readonly<Record<'a' | 'b', string>>;
 
+/**
+ * The ACL of a new znode whose source's ACL would open a protected parent. `unstated` is the source's too, but only
+ * because the parent's is hidden and the user has stated none.
+ */
+export type NewAclChoice = 'parent' | 'source' | 'stated' | 'unstated';
+
+/** What the user has decided in a review about the ACLs of new znodes. */
+export interface NewAclAnswers {
+  /** The relative paths of the znodes that get the ACL of their source, although it opens their parent. */
+  readonly fromSource?: readonly string[] | undefined;
+  /** The ACL of the znodes that would get their parent's, if that were not hidden. */
+  readonly stated?: readonly Acl[] | undefined;
+}
+
 /** What a dry run for a review reports about a znode. */
 export interface PreviewedWrite {
   /** Identifies the write and the target's state. It is null if there is nothing to write. */
@@ -104,6 +118,7 @@ export interface PreviewedWrite {
   readonly isModeUnknown?: boolean | undefined;
   /** Set if a new znode gets an inherited or substitute ACL instead of that of the source. */
   readonly hasDefaultAcl?: boolean | undefined;
+  readonly aclChoice?: NewAclChoice | undefined;
   /** What differs inside the value. Here and in `versions`, `a` is the source and `b` the target. */
   readonly values?: ValueDetails | undefined;
   readonly versions?: ZnodeVersions | undefined;
@@ -162,6 +177,8 @@ export type JobSpec =
         readonly valueGuards?: readonly ValueGuard[] | undefined;
         /** Copies only parts of these znodes, without limiting the job to them as `only` does. */
         readonly parts?: readonly SelectedTransferZnode[] | undefined;
+        /** If set, a new znode gets its parent's ACL by default where that of its source would raise `opensParent`. */
+        readonly newAcls?: NewAclAnswers | undefined;
         /** Describes the values of a review, and finds the marked settings in them. */
         readonly compareValues?: ValueComparer | undefined;
         /** Whether a review reports the versions of each znode, and not only of those with settings. */

@@ -15,7 +15,7 @@ import { CounterSummarySchema } from './counters.ts';
 import { ConfigFileChoiceSchema } from './export-files.ts';
 import { LocalFileChangesSchema } from './local-files.ts';
 import { valueDetailFields } from './value-details.ts';
-import { PreviewedWriteSchema, ReviewSelection } from './review.ts';
+import { NewAclAnswers, PreviewedWriteSchema, ReviewSelection } from './review.ts';
 import {
   AclSchema,
   CountSchema,
@@ -129,6 +129,7 @@ export const WriteJobSpecSchema = v.object({
   /** The znodes of which a review has selected only some settings, or only the data or the ACL. */
   parts: v.optional(v.pipe(v.array(WrittenPathSchema), v.maxLength(100_000))),
   mappings: MappingsSchema,
+  newAcls: v.optional(NewAclAnswers),
   /** The saved plan to which the review is limited. */
   plan: v.optional(OpenPlanSchema),
 });

@@ -15,9 +15,17 @@ export const PreviewedWriteSchema = v.object({
   acl: v.optional(v.array(AclSchema)),
   isModeUnknown: v.optional(v.boolean()),
   hasDefaultAcl: v.optional(v.boolean()),
+  aclChoice: v.optional(v.picklist(['parent', 'source', 'stated', 'unstated'])),
   values: v.optional(v.object(valueDetailFields)),
   versions: valueDetailFields.versions,
 });
+
+/** See `NewAclAnswers` in src/core/transfer/api.ts. */
+export const NewAclAnswers = v.object({
+  fromSource: v.optional(v.pipe(v.array(v.string()), v.maxLength(MAX_REVIEW_ROWS))),
+  stated: v.optional(v.pipe(v.array(AclSchema), v.minLength(1))),
+});
+export type NewAclAnswers = v.InferOutput<typeof NewAclAnswers>;
 
 /** See `ReviewSelection` in src/core/transfer/api.ts. It is not part of a job's record, which every event carries. */
 export const ReviewSelection = v.object({

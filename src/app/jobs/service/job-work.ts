@@ -1,6 +1,12 @@
 /** Converts a job request from the UI into the input of the job engine: sessions, files and options. */
 
-import type { AnyTransferJobSpec, TransferJob, TransferSourceOrTarget, TransferJobSpec } from '../contract/jobs.ts';
+import {
+  getTransferJobKind,
+  type AnyTransferJobSpec,
+  type TransferJob,
+  type TransferSourceOrTarget,
+  type TransferJobSpec,
+} from '../contract/jobs.ts';
 import type { ReviewSelection } from '../contract/review.ts';
 import { isJournaledJob } from './job-journal.ts';
 import { exportFileMessages } from '#core/messages/export-file.ts';
@@ -154,7 +160,9 @@ async function toWriteOptions(
     throw new UsageError('InvalidParams', 'plan: a job that follows a plan must be reviewed');
 
   const planFields = work.plan && (await createPlanFields(hooks, plans.get(work.plan), work));
-  return { ...pickWriteOptions(work), ...pickSelectedZnodes(work), ...planFields };
+  // A restore keeps the recorded ACLs, and only a review shows which ACL a new znode gets.
+  const newAcls = work.reviewed === true && getTransferJobKind(work) !== 'putBack' ? (work.newAcls ?? {}) : undefined;
+  return { ...pickWriteOptions(work), ...pickSelectedZnodes(work), ...planFields, newAcls };
 }
 
 /** The plan of selected rows reports their versions, which must be those that the rows have shown. */

@@ -10,6 +10,7 @@ import type { OpenedSubtree } from '../read-subtree.ts';
 import type { DecideStrayFilesFn } from '../stray-files.ts';
 import type { ValueStage } from '../values/map-pairs.ts';
 import type { DeniedWritePredictor } from '../write/denied-writes.ts';
+import type { ParentAclDefault } from '../write/new-acls.ts';
 import type { DifferenceRecorder, PlannedDifferences } from '../write/planned-differences.ts';
 import type { PrivateValueIndex } from '../write/private-values.ts';
 import type { RuleContext } from '../write/rule-context.ts';
@@ -44,6 +45,7 @@ export interface PreparedCopy extends CopySpec {
   readonly privateValues: PrivateValueIndex | null;
   readonly valueChecks: ValueChecks | null;
   readonly selectParts: ValueStage | undefined;
+  readonly parentAclDefault: ParentAclDefault | undefined;
 }
 
 export interface PassOptions extends PreparedCopy, Pick<RuleContext, 'selection' | 'isTransaction'> {

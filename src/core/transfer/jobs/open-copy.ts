@@ -13,6 +13,7 @@ import { restrictRedactedImport } from '../redaction/guard.ts';
 import type { TransferJobRun } from '../run.ts';
 import { excludeStrayFiles } from '../stray-files.ts';
 import { findOwnExportZxid, keepLaterChanges } from '../write/later-changes.ts';
+import type { ParentAclDefault } from '../write/new-acls.ts';
 import { createPartsStage } from '../write/partial-copies.ts';
 import { PrivateValueIndex } from '../write/private-values.ts';
 import { guardSecrets, guardSyntax, guardTypedSecrets, ValueChecks } from '../write/value-guards.ts';
@@ -108,8 +109,35 @@ async function prepareGuards(run: TransferJobRun, copy: OpenedCopy): Promise<Pre
   await copy.recorder?.recordSides({ ...copy, run });
 
   const copiesAcls = run.options.acl && opened.source.acls;
-  const guards = { createJobRule, privateValues, valueChecks: createValueChecks(copy) };
+  const parentAclDefault = await createParentAclDefault(run, copy, copiesAcls);
+  const guards = { createJobRule, privateValues, valueChecks: createValueChecks(copy), parentAclDefault };
   return { ...copy, ...guards, counters, targetNodes, copiesAcls, selectParts: createPartsStage(copy, copiesAcls) };
+}
+
+/** A saved plan shows which ACL each of its new znodes gets, so it decides instead of the review. */
+async function createParentAclDefault(
+  run: TransferJobRun,
+  copy: OpenedCopy,
+  copiesAcls: boolean,
+): Promise<ParentAclDefault | undefined> {
+  const { newAcls, savedPlan } = copy;
+  if (savedPlan?.hasInheritedAcls === true) {
+    const sides = { ...copy, run };
+    return { keepsSourceAcl: (path) => savedPlan.find(sides, path)?.keepsAcl !== true, stated: undefined };
+  }
+  if (newAcls === undefined || savedPlan !== undefined) return undefined;
+  if (copiesAcls && (await restoresOwnZnodes(run, copy))) return undefined;
+
+  const fromSource = new Set(newAcls.fromSource);
+  return { keepsSourceAcl: (path) => fromSource.has(path), stated: newAcls.stated };
+}
+
+/** Whether the source is an archive, or an export that returns to where it was taken. */
+async function restoresOwnZnodes(run: TransferJobRun, { from, to, opened }: OpenedCopy): Promise<boolean> {
+  const metadata = opened.file?.metadata;
+  if (from.kind !== 'file' || metadata === undefined) return false;
+  if (metadata.changes !== undefined || metadata.deletion === true) return true;
+  return (await findOwnExportZxid(run, opened, from.below, to)) !== null;
 }
 
 /** An import of the target's own export keeps later changes. Only a move has its own rule, and it reads no file. */

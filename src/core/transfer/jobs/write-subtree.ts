@@ -64,14 +64,20 @@ function createListTest(context: PassOptions & RuleContext): CopyPass['isListed'
   return savedPlan && !isReviewed(context) ? (path) => savedPlan.find(context, path) !== undefined : undefined;
 }
 
-function createWideningGuard(context: RuleContext): WideningGuard | undefined {
-  const { run, opened, mappings, copiesAcls, session, raise } = context;
+function createWideningGuard(context: PassOptions & RuleContext): WideningGuard | undefined {
+  const { run, opened, mappings, copiesAcls, session, raise, parentAclDefault } = context;
   // The token of a new znode says whether the review has shown it as wider than its parent.
-  const checksCreates = !run.hazards.accepts('opensParent') && !isReviewed(context);
+  const areCreatesDecided = run.hazards.accepts('opensParent') || isReviewed(context);
+  const checksCreates = !areCreatesDecided || parentAclDefault !== undefined;
   if (!copiesAcls || (run.hazards.accepts('widensAccess') && !checksCreates)) return undefined;
 
   const readLimit = (path: string) => readSourceParentLimit(run, context, opened, toSourcePath(mappings, path));
-  return new WideningGuard({ raise, session, readSourceParentLimit: checksCreates ? readLimit : null });
+  return new WideningGuard({
+    raise,
+    session,
+    areCreatesDecided,
+    readSourceParentLimit: checksCreates ? readLimit : null,
+  });
 }
 
 function createDenialPredictor(context: RuleContext): DeniedWritePredictor | undefined {

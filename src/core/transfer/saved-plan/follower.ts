@@ -27,6 +27,8 @@ declare module '../api.ts' {
 
 export class PlanFollower {
   readonly compareValues: ValueComparer;
+  /** Whether the review has given a new znode its parent's ACL instead of that of its source. */
+  readonly hasInheritedAcls: boolean;
   readonly #plan: SavedPlan;
   readonly #isSecretPath: SecretPathTest;
   readonly #byPath: ReadonlyMap<string, PlannedZnode>;
@@ -34,6 +36,7 @@ export class PlanFollower {
 
   constructor(plan: SavedPlan, isSecretPath: SecretPathTest) {
     this.compareValues = createChangeComparer(isSecretPath);
+    this.hasInheritedAcls = plan.znodes.some(({ action, keepsAcl }) => action === 'create' && keepsAcl === true);
     this.#plan = plan;
     this.#isSecretPath = isSecretPath;
     this.#byPath = new Map(plan.znodes.map((znode) => [znode.path, znode]));

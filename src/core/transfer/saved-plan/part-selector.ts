@@ -58,6 +58,6 @@ export function* selectPlannedParts(
 
 /** A login without ADMIN cannot see that two ACLs differ only in their hashes, so its plan leaves those alone. */
 function keepsAcl(planned: PlannedZnode, source: NodeRecord, target: NodeRecord): boolean {
-  if (planned.acl !== undefined) return false;
+  if (planned.acl !== undefined) return planned.action === 'create' && planned.keepsAcl === true;
   return planned.keepsAcl ?? areAclsEquivalent(maskDigestHashes(source.acl ?? []), maskDigestHashes(target.acl ?? []));
 }

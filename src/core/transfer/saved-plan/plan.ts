@@ -46,6 +46,7 @@ export interface PlannedData {
 /** The parts of a znode that a review has left out. */
 export interface PlannedParts {
   readonly onlyListedSettings?: true | undefined;
+  /** The ACL of the source is not copied. A new znode then gets its parent's. */
   readonly keepsAcl?: true | undefined;
 }
 

@@ -102,7 +102,7 @@ export class PlanRecorder {
     this.#znodes.push({
       ...znode,
       ...(settings && { onlyListedSettings: true }),
-      ...(keepsAcl && { keepsAcl }),
+      ...((keepsAcl === true || step.newAcl?.choice === 'parent') && { keepsAcl: true }),
       ...(hasLf && { lineEndings: 'lf' }),
       ...(hazards.length > 0 && { hazards }),
       targetVersion,

@@ -48,6 +48,9 @@ export function isWiderThanParent({ acl: planned, former = planned }: ParentAcls
 /** Returns the permissions that the parent denies to everyone, if it is protected, and otherwise 0. */
 export const getProtectedPerms = ({ acl }: ParentAcls): number => Perms.ALL & ~getPublicPermsLimit(acl);
 
+/** Returns the parent as it was before the job, which does not depend on whether a review selects its row. */
+export const getFormerParent = ({ acl, former = acl }: ParentAcls): ParentAcls => ({ acl: former });
+
 /**
  * Returns the ACL that a new znode inherits from its parent.
  *

@@ -1,25 +1,52 @@
 /** Chooses the ACL of each new znode, and warns about its consequences. */
 
 import { expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
+import { maskDigestHashes } from '../../model/acl-comparison.ts';
 import { listAuthenticatedIdentities } from '../../model/acl-rights.ts';
-import { OPEN_ACL } from '../../model/acl.ts';
+import { hasMaskedDigest, OPEN_ACL, type Acl } from '../../model/acl.ts';
 import type { HazardKind } from '../../model/hazards.ts';
 import { getPublicPerms } from '../../model/public-access.ts';
-import type { JobOptions } from '../api.ts';
+import type { JobOptions, NewAclChoice } from '../api.ts';
 import type { NodeRecord } from '../record.ts';
 import {
+  addsReader,
   chooseInitialAcl,
   findCounterBlockedByAcl,
   findDefaultCounterBlockedByAcl,
+  ignoreOwnLogin,
   inheritsAcl,
   type CounterOptions,
   type InitialAclPlan,
   type NodeWriteRefusal,
 } from './acl-rules.ts';
 import { findAclWarnings } from './acl-warnings.ts';
-import { getProtectedPerms, inheritParentAcl, isWiderThanParent, type ParentAcls } from './ancestor-acls.ts';
+import {
+  getFormerParent,
+  getProtectedPerms,
+  inheritParentAcl,
+  isWiderThanParent,
+  type ParentAcls,
+} from './ancestor-acls.ts';
 import type { RuleContext } from './rule-context.ts';
 import { addWarnings, refuseWrite, type WriteRule, type ZnodeStep } from './step.ts';
+import type { WideningGuard } from './widening-guard.ts';
+
+/** Lets a job give a new znode its parent's ACL, where that of the source would open the parent. */
+export interface ParentAclDefault {
+  /** Whether the user or a saved plan has chosen the source's ACL for this znode. */
+  readonly keepsSourceAcl: (path: string) => boolean;
+  /** It replaces a parent's ACL that is hidden. */
+  readonly stated: readonly Acl[] | undefined;
+}
+
+interface NewAclContext extends RuleContext {
+  readonly widening: WideningGuard | undefined;
+  readonly parentAclDefault: ParentAclDefault | undefined;
+}
+
+interface FinalAcl extends Pick<NodeRecord, 'acl' | 'aclMasked'> {
+  readonly choice?: NewAclChoice;
+}
 
 /** Its warning replaces those that the step already has. */
 const SUBSTITUTE_ACL: Pick<ZnodeStep, 'reason' | 'message' | 'warnings'> = {
@@ -41,15 +68,15 @@ export const INHERIT_ACL_HINT = 'If the login that applies the plan has ADMIN pe
 const opensAcls = ({ run: { options } }: RuleContext): boolean => !options.acl && options.openAcl === true;
 
 /** Sets the `newAcl` of each create, or fails the create if it can get no ACL. */
-export function chooseNewAcl(context: RuleContext, counters: Omit<CounterOptions, 'session'>): WriteRule {
+export function chooseNewAcl(context: NewAclContext, counters: Omit<CounterOptions, 'session'>): WriteRule {
   const { session, copiesAcls } = context;
   const counterOptions = { ...counters, session };
 
   return (step) => {
-    const { action, want, hasChildren, parentAcls } = step;
+    const { path, action, want, hasChildren, parentAcls } = step;
     if (action !== 'create' || want === null || parentAcls === null) return step;
 
-    const wanted = chooseFinalAcl(context, want, parentAcls);
+    const wanted = chooseProtectingAcl(context, path, want, parentAcls) ?? chooseFinalAcl(context, want, parentAcls);
     if ('reason' in wanted) return refuseWrite(step, 'fail', wanted);
 
     const counter =
@@ -64,20 +91,44 @@ export function chooseNewAcl(context: RuleContext, counters: Omit<CounterOptions
     const newAcl = {
       acl: grant.final ?? grant.acl,
       temporary: grant.final === null ? null : grant.acl,
-      isDefault: grant.masked || inheritsAcl(want, copiesAcls),
+      isDefault: grant.masked || inheritsAcl(want, copiesAcls) || replacesSourceAcl(wanted.choice),
       counter,
+      choice: wanted.choice,
     };
     const chosen = grant.masked ? { ...step, ...SUBSTITUTE_ACL, newAcl } : { ...step, newAcl };
-    return addWarnings(chosen, ...listWarnings(context, want, parentAcls, grant));
+    return addWarnings(chosen, ...listWarnings(context, want, parentAcls, grant, wanted.choice));
   };
 }
 
-/** Returns the ACL that a new znode should end up with: the open or stated ACL, an inherited one, or that of the source. */
-function chooseFinalAcl(
-  context: RuleContext,
+const replacesSourceAcl = (choice: NewAclChoice | undefined): boolean => choice === 'parent' || choice === 'stated';
+
+/** If the parent's hashes are hidden, digest users are compared by name. An unreadable ACL is no evidence. */
+const parentAddsReader = (source: readonly Acl[], { acl }: ParentAcls): boolean =>
+  acl !== null && addsReader(hasMaskedDigest(acl) ? maskDigestHashes(source) : source, acl);
+
+/** Returns null unless the source's ACL would open the parent, and the job may use the parent's instead. */
+function chooseProtectingAcl(
+  { run, session, widening, parentAclDefault }: NewAclContext,
+  path: string,
   source: NodeRecord,
-  parent: ParentAcls,
-): Pick<NodeRecord, 'acl' | 'aclMasked'> | NodeWriteRefusal {
+  parentAcls: ParentAcls,
+): FinalAcl | null {
+  const parent = getFormerParent(parentAcls);
+  if (parentAclDefault === undefined || source.acl === null || widening?.wouldOpen(source, parent) !== true)
+    return null;
+  if (parentAddsReader(source.acl, parent)) return null;
+
+  const { keepsSourceAcl, stated } = parentAclDefault;
+  const ofSource = { acl: source.acl, aclMasked: source.aclMasked };
+  if (keepsSourceAcl(path)) return { ...ofSource, choice: 'source' };
+
+  const inherited = inheritParentAcl(parent, null, listAuthenticatedIdentities(session), leavesAclToAdmin(run.options));
+  if (!('reason' in inherited)) return { ...inherited, aclMasked: false, choice: 'parent' };
+  return stated ? { acl: stated, aclMasked: false, choice: 'stated' } : { ...ofSource, choice: 'unstated' };
+}
+
+/** Returns the ACL that a new znode should end up with: the open or stated ACL, an inherited one, or that of the source. */
+function chooseFinalAcl(context: NewAclContext, source: NodeRecord, parent: ParentAcls): FinalAcl | NodeWriteRefusal {
   const { run, session, copiesAcls } = context;
   const { newAcl: stated } = run.options;
   if (stated || opensAcls(context)) return { acl: stated ?? OPEN_ACL, aclMasked: false };
@@ -92,6 +143,9 @@ function chooseFinalAcl(
   );
   if (!('reason' in inherited)) return { aclMasked: false, ...inherited };
 
+  const forHiddenParent = limit === null ? context.parentAclDefault?.stated : undefined;
+  if (forHiddenParent) return { acl: forHiddenParent, aclMasked: false, choice: 'stated' };
+
   const needsHint = isForOtherLogin(context) && run.options.acl && inherited.reason === 'parentAclUnknown';
   return needsHint ? { ...inherited, message: `${inherited.message}. ${INHERIT_ACL_HINT}` } : inherited;
 }
@@ -101,10 +155,11 @@ function listWarnings(
   source: NodeRecord,
   parent: ParentAcls,
   grant: InitialAclPlan,
+  choice: NewAclChoice | undefined,
 ): HazardKind[] {
-  const { run, session } = context;
-  const { newAcl: stated } = run.options;
+  const { run, session, copiesAcls } = context;
   const acl = grant.final ?? grant.acl;
+  const stated = choice === 'stated' ? acl : run.options.newAcl;
   const warnings = isForOtherLogin(context) ? [] : findAclWarnings(null, acl, session);
 
   // A substitute ACL has its own warning, so it counts only if the ACL of the source is wider too.
@@ -114,5 +169,8 @@ function listWarnings(
     : compared.every((each) => isWiderThanParent(parent, expandAuthSchemeAclEntries(each, session)));
   if (isWider) warnings.push('widerThanParent');
   if (stated && (getPublicPerms(stated) & getProtectedPerms(parent)) !== 0) warnings.push('opensParent');
+
+  const statedInsteadOf = choice === 'stated' && !inheritsAcl(source, copiesAcls) ? source.acl : null;
+  if (statedInsteadOf !== null && addsReader(statedInsteadOf, ignoreOwnLogin(acl))) warnings.push('exposesValue');
   return warnings;
 }

@@ -73,5 +73,6 @@ function describeWrite({ run, opened, serverRoot }: RuleContext, step: ZnodeStep
     ...(acl && { acl: [...acl] }),
     ...(newAcl && { isModeUnknown: !opened.source.kinds }),
     ...(newAcl?.isDefault && { hasDefaultAcl: true }),
+    ...(newAcl?.choice && { aclChoice: newAcl.choice }),
   };
 }

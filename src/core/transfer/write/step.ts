@@ -6,7 +6,7 @@
 import type { Acl } from '../../model/acl.ts';
 import type { HazardKind } from '../../model/hazards.ts';
 import type { SkipReason } from '../../model/skip-reasons.ts';
-import type { TransferZnodeAction } from '../api.ts';
+import type { NewAclChoice, TransferZnodeAction } from '../api.ts';
 import type { ZnodeFindings } from '../findings.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
@@ -38,6 +38,7 @@ export interface NewZnodeAcl {
   readonly isDefault: boolean;
   /** The sequence counter that the znode must reach before it gets `acl`. */
   readonly counter: number | undefined;
+  readonly choice?: NewAclChoice | undefined;
 }
 
 export interface ZnodeStep extends PairedZnode, Omit<NodeWriteDecision, 'action'> {

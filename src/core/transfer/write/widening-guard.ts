@@ -14,7 +14,7 @@ import type { NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { getStatedAcl } from './acl-rules.ts';
-import { getProtectedPerms, type AncestorAclTracker } from './ancestor-acls.ts';
+import { getProtectedPerms, type AncestorAclTracker, type ParentAcls } from './ancestor-acls.ts';
 import type { WriteRule, ZnodeStep } from './step.ts';
 
 type ReadParentLimitFn = (path: string) => Promise<number>;
@@ -24,6 +24,8 @@ interface WideningGuardOptions {
   readonly session: SessionIdentities;
   /** Reads the `getPublicPermsLimit` of a znode's parent in the source. It is null if new znodes need no check. */
   readonly readSourceParentLimit: ReadParentLimitFn | null;
+  /** Whether a review decides about the new znodes, so that `rule` leaves them alone. */
+  readonly areCreatesDecided: boolean;
 }
 
 /** Follows a depth-first walk. All paths are relative to the target's root. */
@@ -51,9 +53,14 @@ export class WideningGuard {
     return widensAccess(current, expandAuthSchemeAclEntries(want.acl, this.#options.session));
   }
 
-  #opensParent({ action, want, parentAcls }: ZnodeStep): boolean {
+  #opensParent({ action, want, parentAcls, newAcl }: ZnodeStep): boolean {
     if (action !== 'create' || want === null || parentAcls === null) return false;
-    return ((this.#candidates.get(want) ?? 0) & getProtectedPerms(parentAcls)) !== 0;
+    return !this.#options.areCreatesDecided && newAcl?.choice !== 'parent' && this.wouldOpen(want, parentAcls);
+  }
+
+  /** Whether the ACL of a missing znode's source would open this parent. */
+  wouldOpen(source: NodeRecord, parent: ParentAcls): boolean {
+    return ((this.#candidates.get(source) ?? 0) & getProtectedPerms(parent)) !== 0;
   }
 
   /** Finds the source's parents of the next pairs. Call it after `ancestors.prepare`. */
