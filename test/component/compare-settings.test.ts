@@ -135,6 +135,7 @@ test('a setting is not copied into a value that can no longer be parsed', async 
 
 test('a setting does not take the ACL along, and one of a private znode warns and needs the name', async () => {
   const { read, readAcl } = await openComparison(APP, { isSourcePrivate: true });
+  await click('1 znode differs in its ACL');
   expect(listNames().at(-1)).toBe('Attributes');
   await click('Copy to /b');
   await checkRows('cache.pool');

@@ -1,6 +1,7 @@
 /** Parses and formats an ACL as a single argument of a console command. */
 
-import { formatAcl, type Acl } from './acl.ts';
+import { dropAuthId, formatAcl, parseAcl, type Acl } from './acl.ts';
+import { isHashedDigestId } from './digest-id.ts';
 
 /**
  * Splits an ACL argument into its entries. They are separated by commas (zkCli) or spaces (zk_shell), or listed as a
@@ -20,6 +21,29 @@ export function splitAclEntries(text: string): { readonly entries: string[]; rea
  */
 export function looksLikeTwoAclEntries({ id }: Acl): boolean {
   return id.scheme !== 'x509' && /,\w+:/.test(id.id);
+}
+
+/** It names the entry by its number, because its text may have a password instead of a hash. */
+export interface StatedAclProblem {
+  readonly problem: 'syntax' | 'needsHash';
+  readonly entry: number;
+}
+
+/** Parses the ACL that a user states for the znodes that a job creates. */
+export function parseStatedAcl(text: string): Acl[] | StatedAclProblem {
+  const { entries, explicit } = splitAclEntries(text);
+  const acl: Acl[] = [];
+
+  for (const [at, word] of entries.entries()) {
+    const entry = parseAcl(word);
+    if (entry === null || (!explicit && looksLikeTwoAclEntries(entry))) return { problem: 'syntax', entry: at + 1 };
+
+    const { scheme, id } = entry.id;
+    if (scheme === 'username_password' || (scheme === 'digest' && !isHashedDigestId(id)))
+      return { problem: 'needsHash', entry: at + 1 };
+    acl.push(dropAuthId(entry));
+  }
+  return acl;
 }
 
 /**

@@ -18,6 +18,8 @@ export type Znodes = Record<string, readonly [string | null, string | null]>;
 
 interface Setup {
   readonly isSourcePrivate?: boolean;
+  /** Gives /b and its znodes an ACL with which only the logged-in user has access. */
+  readonly isTargetProtected?: boolean;
   /** The marks of /a and /b. */
   readonly marks?: readonly IgnoredField[];
   /** The relative path of the subtrees that are compared or copied. */
@@ -51,15 +53,18 @@ export async function mark(item: string, ...names: string[]): Promise<void> {
 }
 
 export async function createSides(znodes: Znodes, setup: Setup = {}) {
-  const { isSourcePrivate, marks = [], below, environment = 'production' } = setup;
+  const { isSourcePrivate, isTargetProtected, marks = [], below, environment = 'production' } = setup;
   const window = await openWindow({ environment, readOnly: false });
   const { harness, connectionId } = window;
   const { ensemble } = harness;
-  const sourceAcl = isSourcePrivate ? [parseAcl(`${await window.logIn('ann')}:cdrwa`) as Acl] : undefined;
-  for (const root of ['/a', '/b']) ensemble.put(root);
+  const logIn = async () => [parseAcl(`${await window.logIn('ann')}:cdrwa`) as Acl];
+  const sourceAcl = isSourcePrivate ? await logIn() : undefined;
+  const targetAcl = isTargetProtected ? await logIn() : undefined;
+  ensemble.put('/a');
+  ensemble.put('/b', undefined, targetAcl);
   for (const [name, [a, b]] of Object.entries(znodes)) {
     if (a !== null) ensemble.put(`/a/${name}`, a, sourceAcl);
-    if (b !== null) ensemble.put(`/b/${name}`, b);
+    if (b !== null) ensemble.put(`/b/${name}`, b, targetAcl);
   }
 
   const profileId = (await harness.call('profiles.list', {}))[0]?.id ?? '';
@@ -113,8 +118,8 @@ export async function openCopy(znodes: Znodes, setup?: Setup) {
 }
 
 /** Restores a snapshot of /a onto /b. `prepare` runs before the review opens. */
-export async function openRestore(znodes: Znodes, prepare?: (sides: Sides, file: string) => unknown) {
-  const sides = await createSides(znodes);
+export async function openRestore(znodes: Znodes, prepare?: (sides: Sides, file: string) => unknown, setup?: Setup) {
+  const sides = await createSides(znodes, setup);
   const jobs = useJobsStore();
   const file = '/exports/a.jsonl';
   const options = { file, compression: 'none', overwriteFile: true, acl: true, ephemerals: false } as const;

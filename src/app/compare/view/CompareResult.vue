@@ -20,17 +20,14 @@ import SegmentedSwitch from '../../shared/view/components/base/SegmentedSwitch.v
 import Select from '../../shared/view/components/base/Select.vue';
 import FilterField from '../../shared/view/components/patterns/FilterField.vue';
 import { useAppStore } from '../../shared/view/stores/app.ts';
-import type { CompareRow } from './compare-rows.ts';
-import {
-  choosePathForMasks,
-  listValueOrigins,
-  resolveSidePath,
-  type CompareJobSpec,
-  type ComparisonSide,
-} from './compare-sides.ts';
-import { describeRow, isMutedRow, toRevealedSetting, type NoteColumn } from './difference-text.ts';
+import { describeComparedDiff, describeCopyDiff } from './compare-diff.ts';
+import { isZnodeRow, type CompareRow } from './compare-rows.ts';
+import { resolveSidePath, type CompareJobSpec, type ComparisonSide } from './compare-sides.ts';
+import { describeRow, isMutedRow, type NoteColumn } from './difference-text.ts';
 import DifferenceView from './DifferenceView.vue';
 import ExpectedMenu from './ExpectedMenu.vue';
+import FoldedAclsLine from './FoldedAclsLine.vue';
+import NewAclNote from './review/NewAclNote.vue';
 import { describeRowEffect, getReviewKind } from './review/review-text.ts';
 import ReviewFooter from './review/ReviewFooter.vue';
 import { useCompareCopy } from './use-compare-copy.ts';
@@ -75,7 +72,7 @@ const jobs = useJobsStore();
 const workbench = useWorkbenchStore();
 const { loaded, failure, filter, isCut, counts, list, target } = differences;
 const { rows, pathFilter, showsExpected } = list;
-const { planning, applying, answer } = useCompareCopy({
+const { planning, applying, answer, newAcls } = useCompareCopy({
   differences,
   spec: () => spec,
   isCurrent: () => !isEdited && loaded.value?.jobId === job.jobId,
@@ -120,7 +117,7 @@ const hasNoDifference = computed(
     job.state === 'done' &&
     listedJob.value === job &&
     filter.value === 'all' &&
-    getCount('all') === 0 &&
+    getCount('all') + counts.value.acls === 0 &&
     rows.value.length === 0,
 );
 const allClearTitle = computed(() => {
@@ -132,6 +129,7 @@ const allClearTitle = computed(() => {
 });
 const emptyTitle = computed(() => {
   const isFiltered = filter.value !== 'all' || pathFilter.value.trim() !== '';
+  if (!isFiltered && !isCut.value && counts.value.acls > 0) return t('compare.acls.only');
   return past === undefined || isFiltered || isCut.value ? t('common.noMatch') : past.allFolded;
 });
 const cutText = computed(() =>
@@ -165,11 +163,14 @@ const hint = computed(() => {
   return t(checkedRows.value.length === 0 ? 'compare.selectHint' : 'compare.nothingToWrite');
 });
 
+const findPlanned = ({ path }: CompareRow) =>
+  list.selected.value.has(path) ? planning.byPath.value.get(path) : undefined;
+
 /** Once a row is planned, it says what the copy does to it. */
 function describe(row: CompareRow): { text: string; tone: string } {
-  const isPlanned = row.kind === 'znode' && list.selected.value.has(row.path);
+  const isPlanned = isZnodeRow(row) && list.selected.value.has(row.path);
   const planned = planning.byPath.value.get(row.path);
-  if (target.value !== null && row.kind !== 'znode' && list.marked.value.has(row.id))
+  if (target.value !== null && !isZnodeRow(row) && list.marked.value.has(row.id))
     return describeRowEffect(row, { list, source: getOtherSide(target.value), planned: row.item, hasChanged: false });
   if (target.value !== null && isPlanned && planned !== undefined)
     return describeRowEffect(row, { list, source: getOtherSide(target.value), planned, hasChanged: false });
@@ -187,20 +188,11 @@ const notes = computed((): NoteColumn[] => [
   ...(past?.notes ?? []),
 ]);
 
+/** The only direction of past changes is not the user's choice, so their diff stays in the order of time. */
 function getDiffProps(row: CompareRow) {
-  const compared = {
-    order: [sides[0].key, sides[1].key] as const,
-    origins: listValueOrigins(sides, row.path),
-    path: choosePathForMasks(sides, row.path),
-    showsCounters: row.item.differences.includes('counter'),
-  };
-  return {
-    path: row.path,
-    labelA: sides[0].name,
-    labelB: sides[1].name,
-    compared,
-    setting: toRevealedSetting(row, sides),
-  };
+  const to = past === undefined ? target.value : null;
+  if (to === null) return describeComparedDiff(row, sides);
+  return describeCopyDiff(row, sides, { to, leaves: list.selected.value.get(row.path), planned: findPlanned(row) });
 }
 
 const listLiveSides = ({ action }: TransferZnodeResult) =>
@@ -242,6 +234,7 @@ function openZnode(item: TransferZnodeResult, side = listLiveSides(item)[0]): vo
   <EmptyState v-else-if="hasNoDifference" class="placeholder" :icon="CircleCheck" :title="allClearTitle" />
   <template v-else>
     <p v-if="cutText" class="muted note">{{ cutText }}</p>
+    <FoldedAclsLine :list="list" />
     <DifferenceView
       class="fills"
       table-id="compare"
@@ -254,6 +247,7 @@ function openZnode(item: TransferZnodeResult, side = listLiveSides(item)[0]): vo
       @open="openZnode($event.item)"
     >
       <template #diff="{ row }">
+        <NewAclNote v-if="!past" v-model="newAcls" :planned="findPlanned(row)" :disabled="applying.busy.value" />
         <JobItemDiff :job-id="loaded.jobId" v-bind="getDiffProps(row)">
           <IconButton
             v-for="side in listLiveSides(row.item)"

@@ -85,8 +85,10 @@ const summary = computed(() => {
   const isListed = differences.loaded.value?.jobId === job.value.jobId;
   if (!isListed && differences.failure.value === null) return t('jobs.job.states.running');
 
-  const { extra, expected } = isListed ? differences.counts.value : { extra: 0, expected: 0 };
-  return count(expected > 0 ? 'compare.expected.others' : 'compare.differences', countWrittenNodes(job.value) + extra);
+  const { extra, expected, acls } = isListed ? differences.counts.value : { extra: 0, expected: 0, acls: 0 };
+  const listed = countWrittenNodes(job.value) + extra;
+  if (listed === 0 && acls > 0) return count('compare.acls.count', acls);
+  return count(expected > 0 ? 'compare.expected.others' : 'compare.differences', listed);
 });
 
 function edit(changes: Partial<CompareJobSpec>): void {
@@ -102,7 +104,7 @@ function control(action: JobControlAction): void {
 /** Saves the listed differences as JSON. The file contains paths and masked keys, but no values. */
 function exportDifferences(): void {
   const compared = orderedSides.value ?? [];
-  const znodes = differences.list.rows.value.filter(({ kind }) => kind === 'znode');
+  const znodes = differences.list.listRows(true).filter(({ kind }) => kind === 'znode');
   const report = {
     sides: compared.map((side) => ({ name: side.name, path: maskZnodeNames(resolveSidePath(side, '')) })),
     complete:
@@ -128,7 +130,7 @@ function listOptions() {
   });
   const copyCommand = () => void copyText(command.value ?? '', t('common.copied'));
   const copyWriteCommand = () => void copyText(writeCommand.value ?? '', t('common.copied'));
-  const hasRows = job.value !== undefined && !isRunning.value && differences.list.rows.value.length > 0;
+  const hasRows = job.value !== undefined && !isRunning.value && differences.list.listRows(true).length > 0;
 
   return joinMenuGroups([
     toggles,
@@ -195,6 +197,7 @@ function listOptions() {
       </strong>
     </template>
     <template v-if="job && !isRunning" #about>
+      <span v-if="countWrittenNodes(job) > 0">{{ count('compare.differentCount', countWrittenNodes(job)) }}</span>
       <span>{{ count('compare.identicalCount', job.counts.same - unproven) }}</span>
       <span v-if="differences.counts.value.expected > 0">{{
         count('compare.expected.count', differences.counts.value.expected)

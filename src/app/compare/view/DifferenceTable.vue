@@ -10,7 +10,7 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 import { useCustomFormatsStore } from '../../values/view/stores/custom-formats.ts';
 import TrailingWhitespace from '../../values/view/TrailingWhitespace.vue';
-import type { CompareRow } from './compare-rows.ts';
+import { isZnodeRow, type CompareRow } from './compare-rows.ts';
 import { listValueOrigins, resolveSidePath, type ComparisonSide } from './compare-sides.ts';
 import CompareSideName from './CompareSideName.vue';
 import DifferenceList from './DifferenceList.vue';
@@ -110,7 +110,7 @@ function isRaw(row: CompareRow, side: ComparisonSide): boolean {
 }
 
 function getPartName(row: CompareRow): string | undefined {
-  if (row.kind === 'znode') return undefined;
+  if (isZnodeRow(row)) return undefined;
   return formatPartName(row, escapeValueForDisplay(getTexts(row)?.key ?? ''));
 }
 </script>

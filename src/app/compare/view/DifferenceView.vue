@@ -110,8 +110,13 @@ function check(change: TickChange): void {
   outline-offset: -2px;
 }
 
+.diff {
+  display: flex;
+  flex-direction: column;
+}
+
 .diff > :deep(.difference) {
-  height: 100%;
+  flex: 1 1 0;
   padding: var(--s-1) var(--s-2);
 }
 

@@ -1,5 +1,6 @@
 /** Turns the differing znodes of a comparison into rows: one for each znode, and below it one for each differing part. */
 
+import type { HazardKind } from '#core/model/hazards.ts';
 import { ANY_KEY, type IgnoredField, type IgnoredFieldMatcher } from '#core/model/ignored-fields.ts';
 import type { ListedSetting } from '#core/model/value-details.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
@@ -13,7 +14,7 @@ export interface CompareRow {
   /**
    * - znode: the whole znode, or the heading of its `parts`.
    * - setting, formatting: parts of a value that is compared by setting.
-   * - value: any other value, if it is expected to differ while the znode differs in more.
+   * - value: any other value of a znode that differs in more, if the value is expected or the ACL is folded.
    * - other: the ACL, the create mode and the sequence counter.
    */
   readonly kind: 'znode' | 'setting' | 'formatting' | 'value' | 'other';
@@ -22,6 +23,10 @@ export interface CompareRow {
   readonly parts: readonly CompareRow[];
   /** Such a row is folded, and is not counted as a difference. */
   readonly isExpected: boolean;
+  /** Whether the row is an ACL difference that is listed only on request. */
+  readonly isFoldedAcl: boolean;
+  /** Set for a `value` that is shown in place of its znode, because the only other part is folded. */
+  readonly standsAlone?: true;
   /** Whether the row is only shown, because its znode is one choice. */
   readonly isDetail: boolean;
   /** Whether only formatting differs. */
@@ -32,6 +37,7 @@ export interface RowRules {
   readonly expected: IgnoredFieldMatcher;
   /** Whether the parts of a znode are only details. */
   readonly keepsWhole?: boolean;
+  readonly foldsAcl?: ((item: TransferZnodeResult) => boolean) | undefined;
   /** Whether a custom format decodes the znode, so that its stored text does not have its settings. */
   readonly hasCustomFormat: (path: string) => boolean;
   /** Whether the whole value is masked, including its keys. */
@@ -41,6 +47,7 @@ export interface RowRules {
 /** No znode path can contain this character. */
 const ID_SEPARATOR = '\0';
 const NO_PARTS: readonly CompareRow[] = [];
+const ACL_WRITE_WARNINGS: readonly HazardKind[] = ['widensAccess', 'lockout', 'possibleLockout'];
 
 const getRealTexts = (setting: ListedSetting) => setting.unmasked ?? setting;
 
@@ -51,7 +58,7 @@ function createRow(item: TransferZnodeResult, kind: CompareRow['kind'], fields: 
   const { path, differences } = item;
   const { isExpected = false, setting } = fields;
   const id = kind === 'znode' ? path : [path, kind, setting?.id].join(ID_SEPARATOR);
-  const defaults = { differences, parts: NO_PARTS, isExpected, isDetail: false, isQuiet: false };
+  const defaults = { differences, parts: NO_PARTS, isExpected, isFoldedAcl: false, isDetail: false, isQuiet: false };
   return { id, path, item, kind, ...defaults, ...fields };
 }
 
@@ -73,19 +80,22 @@ function listSettingParts(item: TransferZnodeResult, settings: readonly ListedSe
 
 export function createZnodeRow(item: TransferZnodeResult, rules: RowRules): CompareRow {
   const { path, action, differences } = item;
-  if (action !== 'change' || !differences.includes('data')) return createRow(item, 'znode');
+  if (action !== 'change') return createRow(item, 'znode');
+
+  const others = differences.filter((each) => each !== 'data');
+  const isFoldedAcl = others.join() === 'acl' && rules.foldsAcl?.(item) === true;
+  if (!differences.includes('data')) return createRow(item, 'znode', { isFoldedAcl });
 
   const listed = getValueDetails(item).settings;
   const settings = listed !== undefined && !rules.hasCustomFormat(path) ? listed : undefined;
-  const others = differences.filter((each) => each !== 'data');
-  const otherParts = others.length === 0 ? [] : [createRow(item, 'other', { differences: others })];
+  const otherParts = others.length === 0 ? [] : [createRow(item, 'other', { differences: others, isFoldedAcl })];
   if (settings?.length && !rules.isMasked(path))
     return createParent(item, [...listSettingParts(item, settings, rules), ...otherParts], rules);
 
   const isExpected = rules.expected.coversValue(path, settings?.map(getRealTexts));
   const isQuiet = settings?.length === 0;
   if (others.length === 0) return createRow(item, 'znode', { isExpected, isQuiet });
-  if (!isExpected) return createRow(item, 'znode');
+  if (!isExpected && !isFoldedAcl) return createRow(item, 'znode');
 
   const value = createRow(item, 'value', { differences: ['data'], isExpected, isQuiet });
   return createParent(item, [value, ...otherParts], rules);
@@ -99,17 +109,44 @@ export interface RowFilter {
   /** A part of a path or a key, in lower case. */
   readonly text: string;
   readonly showsExpected: boolean;
+  readonly showsAcls: boolean;
+}
+
+/** Whether the row names its znode, and says what happens to it. */
+export const isZnodeRow = ({ kind, standsAlone }: CompareRow): boolean => kind === 'znode' || standsAlone === true;
+
+/** Returns the difference as it is if the target keeps its ACL. */
+function omitAcl({ differences, warnings, review, ...item }: TransferZnodeResult): TransferZnodeResult {
+  return {
+    ...item,
+    differences: differences.filter((each) => each !== 'acl'),
+    ...(warnings && { warnings: warnings.filter((kind) => !ACL_WRITE_WARNINGS.includes(kind)) }),
+    ...(review && { review: { ...review, acl: undefined } }),
+  };
+}
+
+function listRowsWithoutAcl(znode: CompareRow, shown: readonly CompareRow[]): CompareRow[] {
+  const item = omitAcl(znode.item);
+  const parts = shown.map((part) => ({ ...part, item }));
+  if (parts[0]?.kind === 'value') return [{ ...parts[0], standsAlone: true }];
+  return [{ ...znode, item, differences: item.differences, parts }, ...parts];
 }
 
 /** Returns the rows to show. The row of a znode then has only its shown parts. */
-export function listShownRows(znodes: readonly CompareRow[], { text, showsExpected }: RowFilter): CompareRow[] {
+export function listShownRows(znodes: readonly CompareRow[], filter: RowFilter): CompareRow[] {
+  const { text, showsExpected, showsAcls } = filter;
   return znodes.flatMap((znode) => {
     const hasPath = znode.path.toLowerCase().includes(text);
     const shown = (znode.parts.length === 0 ? [znode] : znode.parts).filter(
-      ({ isExpected, setting }) =>
-        (showsExpected || !isExpected) && (hasPath || setting?.key.toLowerCase().includes(text) === true),
+      ({ isExpected, isFoldedAcl, setting }) =>
+        (showsExpected || !isExpected) &&
+        (showsAcls || !isFoldedAcl) &&
+        (hasPath || setting?.key.toLowerCase().includes(text) === true),
     );
-    return shown.length === 0 || znode.parts.length === 0 ? shown : [{ ...znode, parts: shown }, ...shown];
+    if (shown.length === 0 || znode.parts.length === 0) return shown;
+
+    const hidesAcl = !showsAcls && znode.parts.some(({ isFoldedAcl }) => isFoldedAcl);
+    return hidesAcl ? listRowsWithoutAcl(znode, shown) : [{ ...znode, parts: shown }, ...shown];
   });
 }
 
@@ -120,7 +157,8 @@ export function findKeyToMark({ kind, setting, item, parts, isQuiet }: CompareRo
     return setting.key.replaceAll(SECRET_MASK, ANY_KEY);
   }
 
-  const isValue = kind === 'znode' && parts.length === 0 && item.action === 'change' && !isQuiet;
+  const isWhole = kind === 'value' || (kind === 'znode' && parts.length === 0);
+  const isValue = isWhole && item.action === 'change' && !isQuiet;
   return isValue && item.differences.includes('data') ? ANY_KEY : null;
 }
 

@@ -1,12 +1,19 @@
 /** Names the two sides of a comparison. */
 
 import { isSecretZnode } from '../../values/view/hidden-secrets.ts';
+import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { isSecretValue } from '#core/values/znode-secrets.ts';
 import { isPropertiesName } from '#core/values/properties-text.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import type { ComparisonSideKey } from './difference-selection.ts';
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
-import type { TransferJob, TransferJobSpec, TransferSourceOrTarget } from '../../jobs/view/stores/jobs.ts';
+import {
+  useJobsStore,
+  type TransferJob,
+  type TransferJobSpec,
+  type TransferSourceOrTarget,
+  type TransferZnodeResult,
+} from '../../jobs/view/stores/jobs.ts';
 import { formatTransferSide } from '../../jobs/view/job-display.ts';
 
 export type CompareJobSpec = Extract<TransferJobSpec, { kind: 'compare' }>;
@@ -43,6 +50,29 @@ export function describeComparisonSides(
     { ...sides[0], name: `${sides[0].name} (1)`, badgeId: undefined },
     { ...sides[1], name: `${sides[1].name} (2)`, badgeId: undefined },
   ];
+}
+
+/** Returns the path at which a side was read, or null if that is unknown or the side is a stored past state. */
+async function readOriginalRoot(side: TransferSourceOrTarget): Promise<string | null> {
+  if (side.kind === 'live') return side.path;
+  if (side.snapshot !== undefined || side.at !== undefined) return null;
+
+  const info = await useJobsStore()
+    .fileInfo(side.file)
+    .catch(() => null);
+  return info?.root == null ? null : toAbsolutePath(info.root, side.below);
+}
+
+/**
+ * Whether the ACLs of two different subtrees differ, which is usually intended. An export of the same path may be an
+ * earlier state, in which each changed ACL matters.
+ */
+export async function shouldFoldAcls(sides: readonly ComparisonSide[], items: readonly TransferZnodeResult[]) {
+  if (!items.some(({ differences }) => differences.includes('acl'))) return false;
+  if (sides.every(({ source }) => source.kind === 'live')) return true;
+
+  const roots = await Promise.all(sides.map(({ source }) => readOriginalRoot(source)));
+  return !roots.includes(null) && roots[0] !== roots[1];
 }
 
 /** Returns the znode's absolute path on a side. For a file, it starts at the file's root. An absolute path stays. */

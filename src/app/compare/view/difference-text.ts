@@ -48,7 +48,7 @@ export function describeRow(row: CompareRow, sides: readonly ComparisonSide[], h
   if (setting !== undefined) return describeSetting(setting, sides, hidesSecrets);
 
   const text = describeDifference({ ...item, differences }, sides);
-  const reason = kind === 'znode' ? item.wholeValueReason : undefined;
+  const reason = kind === 'other' ? undefined : item.wholeValueReason;
   return reason === undefined
     ? text
     : t('compare.wholeValue', { text, reason: t(`compare.wholeValueReasons.${reason}`) });

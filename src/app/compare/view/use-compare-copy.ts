@@ -21,7 +21,7 @@ interface CompareCopySource {
 
 export function useCompareCopy({ differences, spec, isCurrent, refresh }: CompareCopySource) {
   const { list, target, loaded } = differences;
-  /** The user's answers to a plan that has failed. */
+  /** The user's answers to a plan that has failed, and about the ACLs of new znodes. */
   const answers = shallowRef<Partial<WriteJobSpec>>({});
   watch(target, () => (answers.value = {}));
 
@@ -57,12 +57,18 @@ export function useCompareCopy({ differences, spec, isCurrent, refresh }: Compar
     onStarted() {
       list.clear();
       list.forgetMarked();
+      newAcls.value = { stated: newAcls.value?.stated };
     },
   });
 
   function answer({ from, keepCounters }: ReviewableJobSpec): void {
-    answers.value = { from, ...(keepCounters !== undefined && { keepCounters }) };
+    answers.value = { ...answers.value, from, ...(keepCounters !== undefined && { keepCounters }) };
   }
 
-  return { planning, applying, answer };
+  const newAcls = computed({
+    get: () => answers.value.newAcls,
+    set: (next) => (answers.value = { ...answers.value, newAcls: next }),
+  });
+
+  return { planning, applying, answer, newAcls };
 }

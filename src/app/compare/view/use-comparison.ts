@@ -88,7 +88,7 @@ export function useComparison(connectionId: string | undefined, subject: string 
     (shouldRefresh) => void (shouldRefresh && run()),
   );
 
-  /** Identifies the compared subtrees. It stays the same after a refresh. */
-  const resultKey = computed(() => (spec.value === null ? '' : toSpecKey(spec.value)));
+  /** Identifies the compared subtrees. It stays the same after a refresh, and with or without ACLs. */
+  const resultKey = computed(() => (spec.value === null ? '' : toSpecKey({ ...spec.value, acl: true })));
   return { job, spec, sides, draft, resultKey, isRunning, isEdited, isOutdated, canRun, failure, run };
 }

@@ -29,12 +29,14 @@ export interface DifferenceSource {
   readonly expected?: () => IgnoredFieldMatcher;
   /** Whether a znode is one choice, although its settings are shown. */
   readonly keepsZnodesWhole?: () => boolean;
+  /** Returns the test for the znodes whose ACL difference is folded. */
+  readonly foldsAcl?: () => RowRules['foldsAcl'];
   /** Returns what a write does to a znode, if that is not its own action. */
   readonly getAction?: (item: TransferZnodeResult) => string;
   readonly isShown?: (item: TransferZnodeResult) => boolean;
 }
 
-export function useZnodeRows({ items, sides, expected, keepsZnodesWhole }: DifferenceSource) {
+export function useZnodeRows({ items, sides, expected, keepsZnodesWhole, foldsAcl }: DifferenceSource) {
   const app = useAppStore();
   const formats = useCustomFormatsStore();
   return computed(() => {
@@ -47,6 +49,7 @@ export function useZnodeRows({ items, sides, expected, keepsZnodesWhole }: Diffe
     const rules: RowRules = {
       expected: expected?.() ?? NOTHING_EXPECTED,
       keepsWhole: keepsZnodesWhole?.() === true,
+      foldsAcl: foldsAcl?.(),
       hasCustomFormat: (path) =>
         hasFormats &&
         listValueOrigins(bothSides, path).some((each) => each && formats.find(each.connectionId, each.path)),
@@ -87,13 +90,14 @@ export function useDifferenceRows(source: DifferenceSource) {
   const znodes = useZnodeRows(source);
   const pathFilter = ref<string>('');
   const showsExpected = ref<boolean>(false);
-  const rows = computed(() => {
-    const filter = { text: pathFilter.value.trim().toLowerCase(), showsExpected: showsExpected.value };
-    return listShownRows(
-      znodes.value.filter(({ item }) => isShown(item)),
-      filter,
-    );
-  });
+  const showsAcls = ref<boolean>(false);
+  function listRows(withAcls: boolean): CompareRow[] {
+    const text = pathFilter.value.trim().toLowerCase();
+    const listed = znodes.value.filter(({ item }) => isShown(item));
+    return listShownRows(listed, { text, showsExpected: showsExpected.value, showsAcls: withAcls });
+  }
+  const rows = computed(() => listRows(showsAcls.value));
+  const foldedAcls = computed(() => znodes.value.flatMap(listLeaves).filter(({ isFoldedAcl }) => isFoldedAcl));
 
   const writable = computed(
     () => new Map(znodes.value.filter(({ item }) => canCheckDifference(item)).map((row) => [row.path, row])),
@@ -140,6 +144,6 @@ export function useDifferenceRows(source: DifferenceSource) {
   const check = (change: TickChange): void => void (ticks.value = changeTicks(selectable.value, ticks.value, change));
   const clear = (): void => void (ticks.value = NO_TICKS);
 
-  const shown = { znodes, writable, rows, pathFilter, showsExpected };
+  const shown = { znodes, writable, rows, listRows, pathFilter, showsExpected, showsAcls, foldedAcls };
   return { ...shown, ...marks, ticks, checked, selected, hiddenCount, isInSelectAll, getCheckState, check, clear };
 }

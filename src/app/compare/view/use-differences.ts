@@ -6,7 +6,7 @@ import { useJobsStore, type TransferAction, type TransferZnodeResult } from '../
 import { useRequest } from '../../shared/view/base/use-request.ts';
 import { useCustomFormatsStore } from '../../values/view/stores/custom-formats.ts';
 import { listLeaves, type CompareRow } from './compare-rows.ts';
-import type { ComparisonSide } from './compare-sides.ts';
+import { shouldFoldAcls, type ComparisonSide } from './compare-sides.ts';
 import { getOtherSide, ONLY_ON_SIDE_ACTIONS, type ComparisonSideKey } from './difference-selection.ts';
 import { useDifferenceRows, type DifferenceRows } from './use-difference-rows.ts';
 import { useExpectedKeys } from './use-expected-keys.ts';
@@ -30,6 +30,7 @@ interface LoadedDifferences {
   readonly items: readonly TransferZnodeResult[];
   /** Says for each of these filters whether it has more differences than were loaded. */
   readonly isCut: Partial<Record<DifferenceFilter, boolean>>;
+  readonly foldsAcls?: boolean;
 }
 
 async function loadFilter(known: LoadedDifferences, filter: DifferenceFilter, signal: AbortSignal) {
@@ -53,10 +54,12 @@ async function loadFilter(known: LoadedDifferences, filter: DifferenceFilter, si
 function countRows(znodes: readonly CompareRow[]) {
   const leaves = znodes.flatMap(listLeaves);
   const expected = leaves.filter(({ isExpected }) => isExpected).length;
+  const acls = leaves.filter(({ isFoldedAcl }) => isFoldedAcl).length;
   return {
     expected,
+    acls,
     /** The number to add to the job's count of changed znodes. */
-    extra: leaves.length - expected - znodes.length,
+    extra: leaves.length - expected - acls - znodes.length,
     /** The znodes that differ only as expected, but whose ACL or children could not be compared. */
     uncompared: znodes.filter(({ isExpected, item }) => isExpected && item.hasUncomparedPart).length,
   };
@@ -75,6 +78,22 @@ function clearChangedRows(list: DifferenceRows, next: readonly TransferZnodeResu
     .flat()
     .filter(({ path, item }) => versions.get(path) !== JSON.stringify(item.versions));
   list.check({ rows, isChecked: false, isOwn: false });
+}
+
+/** A whole value is a znode's row or one of its parts, depending on whether ACLs are compared. */
+const toChoiceKey = ({ kind, id, path }: CompareRow): string => (kind === 'value' ? path : id);
+
+/** Moves the ticks to the rows of a new listing. No tick comes to include an ACL that it did not. */
+function carryTicks(list: DifferenceRows, ticked: readonly CompareRow[]): void {
+  const earlier = new Map(ticked.map((row) => [toChoiceKey(row), row.differences]));
+  const rows = [...list.writable.value.values()].flatMap(listLeaves).filter((row) => {
+    const differences = earlier.get(toChoiceKey(row));
+    const addsAcl = row.kind === 'znode' || row.kind === 'other' ? row.differences.includes('acl') : false;
+    return differences !== undefined && (!addsAcl || differences.includes('acl'));
+  });
+
+  list.ticks.value = { ...list.ticks.value, ids: new Set(rows.map(({ id }) => id)) };
+  list.check({ rows: [], isChecked: true, isOwn: false });
 }
 
 /**
@@ -101,6 +120,7 @@ export function useDifferences(
     items: () => loaded.value?.items ?? [],
     sides,
     expected: () => expected.matcher.value,
+    foldsAcl: () => (loaded.value?.foldsAcls ? () => true : undefined),
     getAction: (item) => getWriteAction(item, target.value),
     isShown: (item) => DIFFERENCE_FILTERS[filter.value].some((each) => each === item.action) && !isFolded(item),
   });
@@ -110,15 +130,21 @@ export function useDifferences(
   async function read(jobId: string, signal: AbortSignal): Promise<void> {
     const job = jobs.byId.get(jobId);
     const isNew = loaded.value?.jobId !== jobId;
-    let next = !isNew && loaded.value ? loaded.value : { jobId, items: [], isCut: {} };
+    let next: LoadedDifferences = !isNew && loaded.value ? loaded.value : { jobId, items: [], isCut: {} };
     // The changed znodes are needed with any filter, because their rows are counted.
     for (const each of ['all', 'change', filter.value] as const) next = await loadFilter(next, each, signal);
     // A row must not appear before it is known whether it is expected, and whether it has a custom format.
-    await Promise.all([isNew && job && expected.load(job, signal), formats.whenLoaded()]);
+    const [foldsAcls] = await Promise.all([
+      next.foldsAcls ?? shouldFoldAcls(sides(), next.items),
+      isNew && job && expected.load(job, signal),
+      formats.whenLoaded(),
+    ]);
     if (signal.aborted) return;
 
     if (isNew) clearChangedRows(list, next.items);
-    loaded.value = next;
+    const ticked = isNew ? [...list.selected.value.values()].flat() : [];
+    loaded.value = { ...next, foldsAcls };
+    if (ticked.length > 0) carryTicks(list, ticked);
   }
 
   function chooseTarget(side: ComparisonSideKey): void {
@@ -135,6 +161,7 @@ export function useDifferences(
     loaded.value = null;
     filter.value = 'all';
     target.value = null;
+    list.showsAcls.value = false;
     list.clear();
   });
   watch(expected.keys, list.forgetMarked);

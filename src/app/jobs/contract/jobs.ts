@@ -15,7 +15,7 @@ import { CounterSummarySchema } from './counters.ts';
 import { ConfigFileChoiceSchema } from './export-files.ts';
 import { LocalFileChangesSchema } from './local-files.ts';
 import { valueDetailFields } from './value-details.ts';
-import { NewAclAnswers, PreviewedWriteSchema, ReviewSelection } from './review.ts';
+import { CopiedSettings, NewAclAnswers, PreviewedWriteSchema, ReviewSelection } from './review.ts';
 import {
   AclSchema,
   CountSchema,
@@ -399,11 +399,12 @@ export const transferCommands = {
   ),
   /**
    * Reads the current state of one znode on both sides of a comparison. For a preview, `a` is the source and `b` is the
-   * target. If only some settings are copied, the data of `a` is the target's with those settings.
+   * target. If only some settings are copied, the data of `a` is the target's with those settings. `copied` asks for
+   * the same in a comparison, where the other side than `to` then has that data.
    */
   'jobs.difference': defineCommand(
     'read',
-    v.object({ jobId: v.string(), path: v.string() }),
+    v.object({ jobId: v.string(), path: v.string(), copied: v.optional(CopiedSettings) }),
     v.object({ a: v.nullable(TransferZnodeDetails), b: v.nullable(TransferZnodeDetails) }),
   ),
   /** Pauses, resumes, cancels or removes a job. `resume` also continues a stopped, cancelled or interrupted job. */

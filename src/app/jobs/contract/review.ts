@@ -20,6 +20,10 @@ export const PreviewedWriteSchema = v.object({
   versions: valueDetailFields.versions,
 });
 
+/** The IDs of the settings that are selected in one znode of a comparison, and the side that gets them. */
+export const CopiedSettings = v.object({ to: v.picklist(['a', 'b']), ids: v.array(v.string()) });
+export type CopiedSettings = v.InferOutput<typeof CopiedSettings>;
+
 /** See `NewAclAnswers` in src/core/transfer/api.ts. */
 export const NewAclAnswers = v.object({
   fromSource: v.optional(v.pipe(v.array(v.string()), v.maxLength(MAX_REVIEW_ROWS))),

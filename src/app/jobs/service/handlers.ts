@@ -60,12 +60,13 @@ export function createJobHandlers(
     },
     'jobs.list': () => service.list(),
     'jobs.items': ({ jobId, actions, from, count, order }) => service.items(jobId, actions, from, count, order),
-    'jobs.difference': async ({ jobId, path }, { signal }) =>
+    'jobs.difference': async ({ jobId, path, copied }, { signal }) =>
       readZnodeFromBothJobSides(
         { connections, files, fileZnodes, opened: sources.files, clock: ports.clock, plans: service.plans },
         await service.get(jobId),
         path,
         signal,
+        copied,
       ),
     'jobs.control': async ({ jobId, action, confirmTarget }) => {
       await service.control(jobId, action, confirmTarget);

@@ -3,6 +3,7 @@
 import { resolveEnteredPath } from '../../shared/service/entered-path.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { TransferJob, TransferZnodeDetails, TransferSourceOrTarget } from '../contract/jobs.ts';
+import type { CopiedSettings } from '../contract/review.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import { readNodeWithDataAndAcl, toZnodeDetails } from '../../shared/service/znodes/full-node.ts';
 import type { ExportFileSystem } from '../../shared/service/ports.ts';
@@ -52,17 +53,17 @@ export async function readZnodeFromBothJobSides(
   job: TransferJob,
   path: string,
   signal: CancelSignal,
+  copied?: CopiedSettings,
 ): Promise<{ a: TransferZnodeDetails | null; b: TransferZnodeDetails | null }> {
   const { a, b } = getJobSides(job);
   const sourcePath = toSourcePath('mappings' in job.work ? job.work.mappings : undefined, path);
   const [nodeA, nodeB] = await Promise.all([readSide(deps, a, sourcePath, signal), readSide(deps, b, path, signal)]);
 
   const { work } = job;
-  if (work.kind !== 'write' || nodeA === null || nodeB === null) return { a: nodeA, b: nodeB };
+  if (a === null || b === null || nodeA === null || nodeB === null) return { a: nodeA, b: nodeB };
 
-  const roots = [work.from.kind === 'live' ? work.from.path : `/${work.from.below}`, work.path];
-  const absolutePaths = roots.map((root) => toAbsolutePath(root, path));
-  if (work.plan !== undefined) {
+  const absolutePaths = [a, b].map((side) => toAbsolutePath(side.kind === 'live' ? side.path : `/${side.below}`, path));
+  if (work.kind === 'write' && work.plan !== undefined) {
     const change = {
       path,
       absolutePaths,
@@ -75,12 +76,20 @@ export async function readZnodeFromBothJobSides(
     return { a: { ...nodeA, data: asArrayBufferBytesOrNull(data) }, b: nodeB };
   }
 
-  const ids = (work.parts ?? work.only)?.find((each) => each.path === path)?.settings;
-  if (ids === undefined) return { a: nodeA, b: nodeB };
+  const selected = copied ?? findSelectedSettings(job, path);
+  if (selected === undefined) return { a: nodeA, b: nodeB };
 
-  const copying = copyStoredSettings({ source: nodeA.data, target: nodeB.data, ids, absolutePaths });
-  const copied = await new TimeSlicer(deps.clock, signal).run(copying);
-  return { a: 'data' in copied ? { ...nodeA, data: asArrayBufferBytesOrNull(copied.data) } : nodeA, b: nodeB };
+  const [source, target] = selected.to === 'b' ? [nodeA, nodeB] : [nodeB, nodeA];
+  const copying = copyStoredSettings({ source: source.data, target: target.data, ids: selected.ids, absolutePaths });
+  const result = await new TimeSlicer(deps.clock, signal).run(copying);
+  const wanted = 'data' in result ? { ...source, data: asArrayBufferBytesOrNull(result.data) } : source;
+  return selected.to === 'b' ? { a: wanted, b: target } : { a: target, b: wanted };
+}
+
+function findSelectedSettings({ work }: TransferJob, path: string): CopiedSettings | undefined {
+  const parts = work.kind === 'write' ? (work.parts ?? work.only) : null;
+  const ids = parts?.find((each) => each.path === path)?.settings;
+  return ids && { to: 'b', ids };
 }
 
 function readSide(

@@ -3,6 +3,7 @@
 import { computed, defineAsyncComponent, watch } from 'vue';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
+import type { CopiedSettings } from '../contract/review.ts';
 import { useJobsStore, type TransferZnodeDetails } from './stores/jobs.ts';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
@@ -17,6 +18,7 @@ interface ComparedSides {
   /** The path whose name decides what is masked. */
   readonly path: string;
   readonly showsCounters: boolean;
+  readonly copied?: CopiedSettings | undefined;
 }
 
 const NodeDiff = defineAsyncComponent(() => import('./NodeDiff.vue'));
@@ -37,7 +39,7 @@ const {
   /** Returns the right side of the diff, given the source and the target. The left side is the target. */
   predict?:
     ((a: TransferZnodeDetails | null, b: TransferZnodeDetails | null) => TransferZnodeDetails | null) | undefined;
-  /** Set instead for a comparison, whose sides are shown as they are. */
+  /** Set for a comparison. With `predict`, its `order` has the target first. */
   compared?: ComparedSides | undefined;
   setting?: SettingToReveal | undefined;
 }>();
@@ -56,11 +58,19 @@ const origin = computed(() => {
   return { connectionId: work.connectionId, path: toAbsolutePath(work.path, path) };
 });
 
+/** The left and the right side. Outside a comparison, `a` is the source and `b` the target. */
+const ordered = computed(() => (compared?.order ?? (['b', 'a'] as const)).map((key) => sides.value?.[key] ?? null));
+const after = computed(() => {
+  const [left = null, right = null] = ordered.value;
+  if (predict !== undefined) return predict(right, left);
+  return compared ? right : null;
+});
+
 watch(
-  [() => jobId, () => path],
+  [() => jobId, () => path, () => JSON.stringify(compared?.copied)],
   ([, requested]) => {
     if (requested === null) clear();
-    else void load(async () => ({ path: requested, ...(await jobs.difference(jobId, requested)) }));
+    else void load(async () => ({ path: requested, ...(await jobs.difference(jobId, requested, compared?.copied)) }));
   },
   { immediate: true },
 );
@@ -73,12 +83,12 @@ watch(
     <NodeDiff
       v-else-if="sides && sides.path === path"
       :path="compared?.path ?? sides.path"
-      :a="sides[compared?.order[0] ?? 'b']"
-      :b="compared ? sides[compared.order[1]] : (predict?.(sides.a, sides.b) ?? null)"
+      :a="ordered[0] ?? null"
+      :b="after"
       :origins="compared?.origins ?? [origin, origin]"
       :shows-counters="compared?.showsCounters"
       :setting="setting"
-      :source-acl="predict && sides.a?.acl"
+      :source-acl="predict && ordered[1]?.acl"
       :label-a="labelA"
       :label-b="labelB"
       ><slot

@@ -195,7 +195,7 @@ function formatJobResult(job: TransferJob): string {
   const written = countWrittenNodes(job);
   const results =
     work.kind === 'compare'
-      ? [count('compare.differences', written)]
+      ? [count('compare.differentCount', written)]
       : work.kind === 'export'
         ? [count('jobs.job.progressUnknown', written), bytes(job.bytes)]
         : work.kind === 'move'

@@ -11,7 +11,11 @@ import { isUncomparedRow } from './review-text.ts';
 import type { ReviewListing } from './use-review-preview.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 
-const { preview } = defineProps<{ preview: ReviewListing }>();
+const { preview, foldedZnodes } = defineProps<{
+  preview: ReviewListing;
+  /** The number of znodes that differ only in a folded ACL. */
+  foldedZnodes: number;
+}>();
 const { t, count, translateBackend } = useText();
 const jobs = useJobsStore();
 const { result: info, load, clear } = useRequest<ExportFileSummary>();
@@ -47,6 +51,11 @@ const unwritable = computed(
         action === 'fail' || (action === 'leave' && (differences.length > 0 || reason === 'hasChildren')),
     ).length,
 );
+const summary = computed(() => {
+  const listed = countWrittenNodes(preview.job) + unwritable.value - foldedZnodes;
+  if (listed === 0 && foldedZnodes > 0) return count('compare.acls.count', foldedZnodes);
+  return count('compare.differences', listed);
+});
 const skipped = computed(
   () => preview.job.counts.leave + preview.job.counts.fail - ephemerals.value - uncompared.value,
 );
@@ -58,7 +67,7 @@ const omitsExtra = computed(() => preview.work.kind === 'write' && !preview.work
     t('jobs.consistency.at', { zxid: formatHexId(info.zxid) })
   }}</span>
   <span v-else-if="info?.format === 'zooscope'" class="text-warning">{{ t('jobs.consistency.unproven') }}</span>
-  <span>{{ count('compare.differences', countWrittenNodes(preview.job) + unwritable) }}</span>
+  <span>{{ summary }}</span>
   <span>{{ count('jobReview.identical', preview.job.counts.same - unproven) }}</span>
   <span v-if="unproven + uncompared > 0">
     <span class="text-warning">{{ count('compare.uncompared', unproven + uncompared) }}</span>

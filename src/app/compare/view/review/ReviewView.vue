@@ -24,11 +24,19 @@ import FilterField from '#app/shared/view/components/patterns/FilterField.vue';
 import type { CompareRow } from '../compare-rows.ts';
 import { toRevealedSetting } from '../difference-text.ts';
 import DifferenceView from '../DifferenceView.vue';
+import FoldedAclsLine from '../FoldedAclsLine.vue';
 import { heldReviews, reviewNoticeSlot, reviewSourceSlot } from './extensions.ts';
 import { listReviewColumns } from './review-columns.ts';
 import { listReviewOptions } from './review-options.ts';
 import { isSelectable, predictZnode } from './review-selection.ts';
-import { formatReviewTitle, formatSourceSideLabel, getReviewKind, isUncomparedRow } from './review-text.ts';
+import {
+  findPlannedWrite,
+  formatReviewTitle,
+  formatSourceSideLabel,
+  getReviewKind,
+  isUncomparedRow,
+} from './review-text.ts';
+import NewAclNote from './NewAclNote.vue';
 import ReviewFooter from './ReviewFooter.vue';
 import ReviewStatus from './ReviewStatus.vue';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
@@ -37,7 +45,6 @@ import { useReviewApply } from './use-review-apply.ts';
 import { useReviewPreview } from './use-review-preview.ts';
 
 const MIN_ROWS_FOR_FILTER = 8;
-const MAX_NODES_FOR_VALUES = 2_000;
 
 const { subject, request } = defineProps<{ subject: string; request: ReviewRequest }>();
 const { t } = useText();
@@ -63,23 +70,24 @@ const change = (next: ReviewableJobSpec): void => reviews.update(subject, next);
 const shown = computed(() => (listing.value?.work === work.value ? listing.value : null));
 const uncomparedRows = computed(() => shown.value?.rows.filter(isUncomparedRow).length ?? null);
 const columns = computed(() => (shown.value ? listReviewColumns(shown.value, list, planning) : []));
+const foldedZnodes = computed(() => list.foldedAcls.value.filter(({ kind }) => kind === 'znode').length);
+const hasOnlyAcls = computed(() => foldedZnodes.value === shown.value?.shownRows.length);
 /** Whether an empty list proves that the target equals the source. */
 const isFullyCompared = computed(
   () => countUncompared(shown.value?.job.warnings) === 0 && (work.value.kind === 'move' || work.value.removeExtra),
 );
 
-/** Other values cost requests, so they are read only if their cells would look empty beside those of settings. */
+/** As in Compare, only the values of the rows on the screen are read. */
 const readValues = computed(() => {
-  const { job, shownRows = [] } = shown.value ?? {};
-  if (job === undefined || job.nodes > MAX_NODES_FOR_VALUES) return undefined;
-  const hasSettings = shownRows.some(({ review }) => review?.values?.settings?.length);
-  return hasSettings ? ({ path }: CompareRow) => jobs.difference(job.jobId, path) : undefined;
+  const jobId = shown.value?.job.jobId;
+  return jobId === undefined ? undefined : ({ path }: CompareRow) => jobs.difference(jobId, path);
 });
 
 /** A znode of which only parts are selected has its own plan, through which the diff shows the result. */
-function getDiffProps({ path, item }: CompareRow, listingId: string) {
+function getDiffProps(shownRow: CompareRow, listingId: string) {
+  const { path } = shownRow;
   const planned = planning.byPath.value.get(path);
-  const row = planned ?? item;
+  const row = findPlannedWrite(shownRow, list, planning.byPath.value);
   return {
     jobId: (planned && planning.getJobId(path)) ?? listingId,
     path,
@@ -160,11 +168,12 @@ function goBack(): void {
         </DropdownMenu>
       </template>
       <template #about>
-        <ReviewStatus v-if="shown?.job.state === 'done' && !isLoading" :preview="shown" />
+        <ReviewStatus v-if="shown?.job.state === 'done' && !isLoading" :preview="shown" :folded-znodes="foldedZnodes" />
       </template>
       <div class="origin stack">
         <SlotOutlet :of="reviewNoticeSlot" :props="{ ...slotProps, uncomparedRows }" />
       </div>
+      <FoldedAclsLine v-if="shown" :list="list" />
       <DifferenceView
         class="fills"
         table-id="review"
@@ -177,6 +186,13 @@ function goBack(): void {
         @checked="applying.failure.value = null"
       >
         <template #diff="{ row }">
+          <NewAclNote
+            v-if="work.kind === 'write' && !work.plan && getReviewKind(work) !== 'putBack'"
+            :planned="row.item"
+            :model-value="work.newAcls"
+            :disabled="busy"
+            @update:model-value="change({ ...work, newAcls: $event })"
+          />
           <JobItemDiff
             v-if="shown"
             v-bind="getDiffProps(row, shown.job.jobId)"
@@ -185,7 +201,11 @@ function goBack(): void {
         </template>
         <template #empty>
           <JobProgress v-if="runningJob && !shown" :job="runningJob" />
-          <EmptyState v-else-if="shown?.shownRows.length" compact :title="t('common.noMatch')" />
+          <EmptyState
+            v-else-if="shown?.shownRows.length"
+            compact
+            :title="t(hasOnlyAcls ? 'compare.acls.only' : 'common.noMatch')"
+          />
           <EmptyState
             v-else-if="shown?.job.state === 'done'"
             :icon="isFullyCompared ? CircleCheck : CircleHelp"

@@ -2,13 +2,14 @@
 
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import type { CompareRow } from '../compare-rows.ts';
+import { isZnodeRow, type CompareRow } from '../compare-rows.ts';
 import type { NoteColumn } from '../difference-text.ts';
 import type { DifferenceRows } from '../use-difference-rows.ts';
 import {
   describeRowDifference,
   describeRowEffect,
   describeSettingDifference,
+  findPlannedWrite,
   getReviewKind,
   isFromSnapshot,
 } from './review-text.ts';
@@ -32,13 +33,13 @@ export function listReviewColumns(
   }
 
   function describeEffect(row: CompareRow) {
-    const planned = planning.byPath.value.get(row.path) ?? row.item;
+    const planned = findPlannedWrite(row, list, planning.byPath.value);
     return describeRowEffect(row, { list, source: 'a', planned, hasChanged: changed.has(row.path) });
   }
 
   function formatModified(row: CompareRow): string {
     const modifiedMs = row.item.review?.modifiedMs;
-    if (row.kind !== 'znode') return '';
+    if (!isZnodeRow(row)) return '';
     return modifiedMs ? shortTime(modifiedMs, job.startedAtMs) : '–';
   }
 

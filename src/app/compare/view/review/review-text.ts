@@ -4,7 +4,7 @@ import { limitsUndo, needsExplicitSelection } from '#core/model/hazards.ts';
 import { type ReviewableJobSpec, type TransferJob, getTransferJobKind } from '#app/jobs/contract/jobs.ts';
 import { useZnodeJobResultFormatter } from '#app/jobs/view/use-znode-job-result-formatter.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import type { CompareRow } from '../compare-rows.ts';
+import { isZnodeRow, type CompareRow } from '../compare-rows.ts';
 import type { ComparisonSide } from '../compare-sides.ts';
 import type { DifferenceRows } from '../use-difference-rows.ts';
 import { isSelectable, type ReviewRow } from './review-selection.ts';
@@ -84,7 +84,10 @@ function describeZnodeEffect(
     settings.copied > 0 && (effect === 'data' || effect === 'both')
       ? describeSettingsEffect(effect, settings)
       : t(`jobReview.effects.${effect}`);
-  return notes === '' ? text : t('jobReview.effects.withNotes', { text, notes });
+  const choice = row.review?.aclChoice;
+  const aclNote = choice === 'parent' || choice === 'stated' ? t(`jobReview.newAcl.notes.${choice}`) : '';
+  const allNotes = [aclNote, notes].filter(Boolean).join(t('common.list'));
+  return allNotes === '' ? text : t('jobReview.effects.withNotes', { text, notes: allNotes });
 }
 
 /** A setting's row in the review of a restore, an import, a copy or a move. */
@@ -95,6 +98,13 @@ export function describeSettingDifference({ setting }: CompareRow, kind: ReviewK
   if (setting?.a === null) return t(`jobReview.${group}.extra`);
   return t(setting?.secretDiffers ? 'compare.secretDiffers' : 'compare.different');
 }
+
+/** Returns the write of a row's znode. A shown row lacks a folded ACL, which the selection may include. */
+export const findPlannedWrite = (
+  { path, item }: CompareRow,
+  list: DifferenceRows,
+  planned: ReadonlyMap<string, ReviewRow>,
+): ReviewRow => planned.get(path) ?? list.selected.value.get(path)?.[0]?.item ?? item;
 
 export interface EffectContext {
   readonly list: DifferenceRows;
@@ -132,7 +142,7 @@ const omitMarkWarning = (row: ReviewRow): ReviewRow => ({
 
 /** Says what applying the selection does to a row. */
 export function describeRowEffect(row: CompareRow, context: EffectContext): RowEffect {
-  if (row.kind !== 'znode') return describePartEffect(row, context);
+  if (!isZnodeRow(row)) return describePartEffect(row, context);
 
   const { list, source, hasChanged } = context;
   const leaves = list.selected.value.get(row.path);

@@ -9,6 +9,7 @@ import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
 import { listLeaves } from '../compare-rows.ts';
+import { shouldFoldAcls } from '../compare-sides.ts';
 import { planZnodeCopy, type TickChange } from '../row-selection.ts';
 import { useDifferenceRows, type DifferenceRows } from '../use-difference-rows.ts';
 import { findChangedRows, listShownRows, preselectRows, type ReviewRow } from './review-selection.ts';
@@ -28,6 +29,15 @@ export interface ReviewListing extends FinishedPreview {
 const ignoreMarks = (row: ReviewRow): ReviewRow =>
   row.review?.values?.marked ? { ...row, warnings: row.warnings?.filter((kind) => kind !== 'changesMarked') } : row;
 
+/** The user has just chosen the source's ACL for this selected row, so its warning does not clear it. */
+const ignoreChosenAcl = (row: ReviewRow): ReviewRow =>
+  row.review?.aclChoice === 'source'
+    ? { ...row, warnings: row.warnings?.filter((kind) => kind !== 'widerThanParent') }
+    : row;
+
+/** Any other ACL starts selected, and what a job writes is not folded. */
+const widensAccess = ({ warnings }: ReviewRow): boolean => warnings?.includes('widensAccess') === true;
+
 const getPlanId = (work: ReviewableJobSpec): string | undefined =>
   work.kind === 'write' ? work.plan?.planId : undefined;
 
@@ -36,11 +46,14 @@ function useListing(getWork: () => ReviewableJobSpec) {
   /** A long list gets its rows and its ticks before `listing` shows it. */
   const items = shallowRef<readonly ReviewRow[]>([]);
   const sides = computed(() => describeReviewSides(getWork()));
+  const foldsAcls = ref<boolean>(false);
+  // A move deletes its source, so it must copy all of it. A plan has already chosen its settings.
+  const keepsZnodesWhole = () => getWork().kind === 'move' || getPlanId(getWork()) !== undefined;
   const list = useDifferenceRows({
     items: () => items.value,
     sides: () => sides.value,
-    // A move deletes its source, so it must copy all of it. A plan has already chosen its settings.
-    keepsZnodesWhole: () => getWork().kind === 'move' || getPlanId(getWork()) !== undefined,
+    keepsZnodesWhole,
+    foldsAcl: () => (foldsAcls.value && !keepsZnodesWhole() ? widensAccess : undefined),
   });
   /** The IDs of the rows that were ever cleared. */
   const cleared = new Set<string>();
@@ -52,6 +65,9 @@ function useListing(getWork: () => ReviewableJobSpec) {
   }
 
   async function show(next: FinishedPreview, signal: AbortSignal): Promise<void> {
+    const folds = await shouldFoldAcls(describeReviewSides(next.work), next.rows);
+    if (signal.aborted) return;
+
     const planId = getPlanId(next.work);
     // What the user has cleared does not carry over to a plan or from one.
     const last = listing.value && getPlanId(listing.value.work) === planId ? listing.value : null;
@@ -60,10 +76,9 @@ function useListing(getWork: () => ReviewableJobSpec) {
     const pauses = listing.value === null && next.rows.length > MAX_ROWS_IN_ONE_TASK;
     const isRefresh = last?.work === next.work && last.job.state === 'done';
     const earlier = last && { rows: last.rows, selected: new Set(list.selected.value.keys()), cleared, isRefresh };
+    const judged = next.rows.map((row) => (earlier?.selected.has(row.path) ? ignoreChosenAcl(row) : row));
     const paths =
-      planId === undefined
-        ? preselectRows(next.rows.map(ignoreMarks), earlier)
-        : preselectRows(next.rows, earlier, true);
+      planId === undefined ? preselectRows(judged.map(ignoreMarks), earlier) : preselectRows(next.rows, earlier, true);
 
     const altered = last ? findChangedRows(next.rows, last.rows) : new Set<string>();
     const own = [...list.selected.value.values()]
@@ -78,6 +93,7 @@ function useListing(getWork: () => ReviewableJobSpec) {
     if (pauses) await nextTask();
     if (signal.aborted) return;
 
+    foldsAcls.value = folds;
     items.value = shownRows;
     list.forgetMarked();
     list.noteMarked(next.rows);

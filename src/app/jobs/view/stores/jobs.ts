@@ -5,6 +5,7 @@
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
+import type { CopiedSettings } from '../../contract/review.ts';
 import type { CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
 import type {
   JobConsent,
@@ -71,8 +72,9 @@ const items = (
 const difference = (
   jobId: string,
   path: string,
+  copied?: CopiedSettings,
 ): Promise<{ a: TransferZnodeDetails | null; b: TransferZnodeDetails | null }> =>
-  getBackend().call('jobs.difference', { jobId, path });
+  getBackend().call('jobs.difference', { jobId, path, ...(copied && { copied }) });
 
 /**
  * Applies an action, such as pause or cancel, to a job.

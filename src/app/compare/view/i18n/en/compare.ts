@@ -7,6 +7,7 @@ export const compareMessages = {
   start: 'Select two subtrees, then click Compare',
   refresh: 'Refresh',
   differences: '{n} {n|difference|differences}',
+  differentCount: '{n} different {n|znode|znodes}',
   identicalCount: '{n} identical {n|znode|znodes}',
   identical: 'The subtrees are identical',
   uncompared: '{n} could not be compared',
@@ -51,6 +52,11 @@ export const compareMessages = {
   secretDiffers: 'Secret differs',
   formatting: 'Formatting, comments or key order',
   parts: { formatting: 'Layout', value: 'Value', other: 'Attributes' },
+  acls: {
+    count: '{n} ACL {n|difference|differences}',
+    folded: '{n} {n|znode differs in its ACL|znodes differ in their ACLs}',
+    only: 'Only ACLs differ',
+  },
   inDocument: '{key} ({document})',
   document: 'document {number}',
   wholeValue: '{text} ({reason})',
@@ -79,5 +85,6 @@ export const compareMessages = {
     inconclusive: 'Nothing unexpected is visible, but not everything was compared',
     saveFailed: 'Could not save the expected differences',
   },
+  nowIn: 'Now in {name}',
   openBeside: 'Open znode in {name}',
 };

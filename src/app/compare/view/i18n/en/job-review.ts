@@ -57,6 +57,23 @@ export const jobReviewMessages = {
   resetCounters: 'Reset counters',
   withoutAcls:
     'If the target does not need these ACLs, clear “Include ACLs” in Options. New znodes then inherit the ACL of their parent.',
+  newAcl: {
+    parent: 'The new znode gets its parent’s ACL, because that of the source would open it to everyone.',
+    source: 'The new znode gets the source’s ACL, which opens it to everyone.',
+    stated: 'The new znode gets the ACL that you stated, because its parent’s is hidden.',
+    unstated: 'The source’s ACL opens the new znode to everyone, and its parent’s is hidden.',
+    unknown: 'The new znode cannot get its parent’s ACL, because that is hidden.',
+    notes: { parent: 'parent’s ACL', stated: 'stated ACL' },
+    useSource: 'Use source’s ACL',
+    useParent: 'Use parent’s ACL',
+    state: 'State ACL…',
+    title: 'ACL of new znodes',
+    label: 'ACL',
+    hint: 'Applies to each new znode that would get a hidden ACL from its parent. auth stands for your own login.',
+    submit: 'Use ACL',
+    syntax: 'Entry {entry} must have the form scheme:id:perms, as world:anyone:r does.',
+    needsHash: 'Entry {entry} needs the digest hash of its user, and not a password or x.',
+  },
   notInSnapshot:
     'This snapshot does not contain {path}. The znode was created later, is ephemeral or could not be read. Select another snapshot, or restore its parent.',
   massDeletion: {

@@ -10,6 +10,7 @@ export const compareMessages: TranslationOf<typeof en.compareMessages> = {
   start: '选择两个子树，然后点击“比较”',
   refresh: '刷新',
   differences: '{n} 处差异',
+  differentCount: '{n} 个节点不同',
   identicalCount: '{n} 个节点相同',
   identical: '两个子树完全相同',
   uncompared: '{n} 个无法比较',
@@ -53,6 +54,7 @@ export const compareMessages: TranslationOf<typeof en.compareMessages> = {
   secretDiffers: '敏感信息不同',
   formatting: '格式、注释或键的顺序',
   parts: { formatting: '排版', value: '值', other: '属性' },
+  acls: { count: '{n} 处 ACL 差异', folded: '{n} 个节点的 ACL 不同', only: '只有 ACL 不同' },
   inDocument: '{key}（{document}）',
   document: '文档 {number}',
   wholeValue: '{text}（{reason}）',
@@ -81,5 +83,6 @@ export const compareMessages: TranslationOf<typeof en.compareMessages> = {
     inconclusive: '可见部分没有预期之外的差异，但仍有内容未比较',
     saveFailed: '无法保存预期差异',
   },
+  nowIn: '{name} 当前',
   openBeside: '打开 {name} 中的节点',
 };

@@ -59,6 +59,23 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
   keepAllCounters: '保留所有计数器',
   resetCounters: '重置计数器',
   withoutAcls: '如果目标不需要这些 ACL，请在“选项”中取消勾选“包含 ACL”，新节点将继承父节点的 ACL。',
+  newAcl: {
+    parent: '新节点将使用父节点的 ACL，因为源节点的 ACL 会使它对所有人开放。',
+    source: '新节点将使用源节点的 ACL，这会使它对所有人开放。',
+    stated: '父节点的 ACL 被隐藏，新节点将使用你指定的 ACL。',
+    unstated: '源节点的 ACL 会使新节点对所有人开放，而父节点的 ACL 被隐藏。',
+    unknown: '父节点的 ACL 被隐藏，新节点无法继承。',
+    notes: { parent: '父节点的 ACL', stated: '指定的 ACL' },
+    useSource: '使用源节点的 ACL',
+    useParent: '使用父节点的 ACL',
+    state: '指定 ACL…',
+    title: '新节点的 ACL',
+    label: 'ACL',
+    hint: '适用于所有本应继承父节点被隐藏 ACL 的新节点。auth 代表你自己的登录身份。',
+    submit: '使用此 ACL',
+    syntax: '第 {entry} 项必须采用 scheme:id:perms 的形式，例如 world:anyone:r。',
+    needsHash: '第 {entry} 项需要该用户的 digest 哈希值，不能是密码或 x。',
+  },
   notInSnapshot:
     '此快照不包含 {path}。该节点是之后创建的、是临时节点，或当时无法读取。请选择其他快照，或恢复其父节点。',
   massDeletion: {
