@@ -196,14 +196,14 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     await dialog.getByRole('combobox', { name: 'Path' }).fill('/to');
     await dialog.getByRole('button', { name: 'Preview' }).click();
     const review = getReview(page);
-    // Neither the wider ACL of the root nor the open znodes below it are preselected.
-    await getDifferenceRow(page, 'dir').getByText('more permissive than its parent').waitFor();
-    await review.getByRole('button', { name: 'Copy 0 znodes' }).waitFor();
-    for (const path of ['dir', 'frozen']) await toggleReviewRow(page, path);
+    // The wider ACL of the root is not preselected, and the open znodes below it get its present one.
+    await getDifferenceRow(page, 'frozen').getByText('Create it (parent’s ACL)').click();
+    await review.getByRole('button', { name: 'Use source’s ACL' }).click();
     await review.getByText('The ACL of 1 znode locks this session out: /to/frozen.').waitFor();
     await review.getByText('clear “Include ACLs” in Options').waitFor();
     await review.getByText('Undo may be incomplete').waitFor();
     await review.getByRole('button', { name: 'Copy 3 znodes' }).waitFor();
+    await review.getByRole('button', { name: '1 znode differs in its ACL' }).click();
     await toggleReviewRow(page, '/to');
     await review.getByText('1 existing znode gets a more permissive ACL: /to.').waitFor();
     await captureScreenshotVariants(app, page, 'transfer-warnings');

@@ -58,6 +58,7 @@ export const HAZARD_CASES: Readonly<Record<ArrangedHazardKind, HazardCase>> = {
   },
   opensParent: {
     path: 'b/new',
+    window: "The review gives the znode its parent's ACL instead.",
     async arrange() {
       await create({ a: '', 'a/new': 'value' });
       await create({ b: '', 'b/old': '' }, PRIVATE);

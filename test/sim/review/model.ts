@@ -234,8 +234,11 @@ class Scenario {
       const { action, review } = rows.find((row) => row.path === path)!;
       const written = review?.acl && toZnode({ data: null, acl: review.acl });
       expect(action).not.toBe('remove');
-      if (written && work.acl) expect(written.acl, `the preselected ACL of ${path}`).toBe(source.get(path)?.acl);
+      const isParents = review?.aclChoice === 'parent';
+      if (written && work.acl && !isParents)
+        expect(written.acl, `the preselected ACL of ${path}`).toBe(source.get(path)?.acl);
       const around = target.get(action === 'create' ? (getRelativeParent(path) ?? '') : path);
+      if (around !== undefined && isParents) expect(written?.acl, `the ACL that ${path} inherits`).toBe(around.acl);
       if (around !== undefined && isPublic(written)) expect(isPublic(around), `${path} becomes public`).toBe(true);
     }
   }
