@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { preselectRows, type ReviewRow } from '#app/compare/view/review/review-selection.ts';
 import { parseStoredJob, serializeStoredJob } from '#app/jobs/service/job-record.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
+import { createProfileDraft } from '../unit/app/shared/service/service-harness.ts';
 import { ALICE_DIGEST_ID, BOB_DIGEST_ID, OPEN_ACL_TEXT as OPEN, parseAclList } from './undo/choices.ts';
 import { previewForReview } from './undo/review.ts';
 import { UndoSimulation } from './undo/world.ts';
@@ -78,6 +79,33 @@ test("a znode is not created if its parent's ACL changes after the preview", asy
 });
 
 test.each([
+  ['the znode that it was creating', 'value', { create: 1, leave: 0 }],
+  ["another client's znode", 'theirs', { create: 0, leave: 1 }],
+] as const)('a resumed job leaves the ACL of %s alone, and counts it', async (_title, value, counts) => {
+  const { simulation, review, readAcl } = await setUp();
+  const { connectionId, other } = simulation;
+  const { id, auth } = (await simulation.call('profiles.list', {}))[0]!;
+  const users = auth.map((each) => ({ id: each.id, scheme: each.scheme, user: each.user }));
+  await simulation.call(
+    'profiles.save',
+    createProfileDraft({ id, auth: users, connectString: 'zk:2181', readOnly: true }),
+  );
+  const allowWrites = (allowed: boolean) => simulation.call('connections.allowWrites', { connectionId, allowed });
+
+  await allowWrites(true);
+  simulation.beforeWrite = () => allowWrites(false).then(() => 'loseRequest' as const);
+  const { job } = await (await review()).apply(new Set(['new']), NO_MULTI);
+  expect(job.resumable).toBe(true);
+
+  simulation.beforeWrite = () => Promise.resolve('none');
+  await simulation.run(other.create('/t/new', encodeUtf8(value), { acl: parseAclList(PROTECTED) }));
+  await allowWrites(true);
+  await simulation.call('jobs.control', { jobId: job.jobId, action: 'resume' });
+  expect((await simulation.awaitJob(job)).counts).toMatchObject(counts);
+  expect(readAcl('/t/new')).toBe(PROTECTED);
+});
+
+test.each([
   ['the parent is open', { '/t': OPEN }, 'new create'],
   ['the source is private', { '/s/new': `${ALICE_DIGEST_ID}:cdrwa` }, 'new create'],
   ["the source's parent is protected too", { '/s': PROTECTED }, 'new create widerThanParent'],
@@ -85,6 +113,17 @@ test.each([
 ])("a new znode keeps the source's ACL if %s", async (_title, acls, row) => {
   const { review } = await setUp(acls);
   expect(summarize((await review()).rows)).toEqual([row]);
+});
+
+test.each([
+  [OPEN, 'dir/new create parent'],
+  [PROTECTED, 'dir/new create widerThanParent'],
+])('a selection without the parent is judged by that parent in the source, %s', async (acl, row) => {
+  const { review, exportSubtree } = await setUp({ '/s/dir': acl, '/s/dir/new': OPEN, '/t/dir': PROTECTED });
+  await exportSubtree('/s');
+  const only = [{ path: 'dir/new', below: false }];
+  for (const options of [{ only }, { only, from: FILE }])
+    expect(summarize((await review(options)).rows)).toEqual([row]);
 });
 
 test("the import of another subtree uses the parent's ACL, and a restore or a move the recorded one", async () => {

@@ -22,6 +22,7 @@ import {
   listIncompleteBackupParents,
   type IncompleteParents,
 } from './omitted-znodes.ts';
+import type { NodeRecord } from './record.ts';
 import { throwIfSubtreeRootMissing, type TransferJobRun } from './run.ts';
 import {
   isSkippedEntry,
@@ -226,6 +227,7 @@ export async function* extractSubtreeEntries(
 export async function* filterSelectedEntries(
   batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
   selection: readonly SelectedTransferZnode[] | null,
+  onDroppedAncestor?: (ancestor: NodeRecord) => void,
 ): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
   if (selection === null) {
     yield* batches;
@@ -234,7 +236,13 @@ export async function* filterSelectedEntries(
   const isSelected = createSelectionMatcher(selection);
   const shouldVisit = createSelectionWalkFilter(selection);
   const implied = new Set(selection.filter(({ ifMissing }) => ifMissing).map(({ path }) => path));
+  const isDroppedAncestor = (path: string): boolean =>
+    (path === '' || shouldVisit?.(path) === true) && !isSelected(path);
+
   for await (const batch of batches) {
+    if (onDroppedAncestor !== undefined)
+      for (const entry of batch) if (!isSkippedEntry(entry) && isDroppedAncestor(entry.path)) onDroppedAncestor(entry);
+
     // Keep the entry for a skipped znode if it is an ancestor of selected znodes. Without that entry, the selected
     // znodes would be reported as missing instead of skipped.
     const out = batch.filter(

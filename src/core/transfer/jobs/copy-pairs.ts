@@ -77,7 +77,9 @@ const readWantedPairs = (pass: CopyPass, after: string | null, within: LiveWalkO
 function readPairs(pass: CopyPass, after: string | null, within: LiveWalkOptions['within']): ZnodePairStream {
   const { run, opened, to, removeExtra, only } = pass;
   const stored = adaptEntriesToTargetStorage(run, to, opened.source.read(after, within ?? undefined));
-  const entries = filterSelectedEntries(prepareEntries(stored, within), only);
+  // With mappings, a znode's parent in the stream is not its parent in the source.
+  const noteAncestor = pass.mappings === undefined ? pass.widening?.noteSourceParent : undefined;
+  const entries = filterSelectedEntries(prepareEntries(stored, within), only, noteAncestor);
   const acl = needsTargetAcls(pass);
 
   // A change archive names the znodes to delete, so the rest of the target is never read.

@@ -10,7 +10,7 @@ import { guardUnstatedData, keepZnodesUnfitForZkui, warnAboutLineEndings } from 
 import { limitToListed } from '../saved-plan/limit-writes.ts';
 import { guardExcludedReaders } from '../write/added-readers.ts';
 import { guardInheritedAcls, guardOpenAcls, warnAboutPublishedCreates } from '../write/ignored-acls.ts';
-import { chooseNewAcl } from '../write/new-acls.ts';
+import { chooseNewAcl, keepChosenAcls } from '../write/new-acls.ts';
 import { guardIgnoredFields, guardKeptAcls, skipUncopiableParts } from '../write/partial-copies.ts';
 import { warnAboutMarkedSettings } from '../write/review.ts';
 import { checkSelectedCreates, limitToSelection } from '../write/selection.ts';
@@ -50,6 +50,7 @@ export const COPY_RULES: readonly RuleFactory[] = [
 
   // Which writes belong to the job. The later groups raise no hazard for a write that is dropped here.
   () => skipUncopiableParts,
+  keepChosenAcls,
   limitToSavedPlan,
   ({ createJobRule }) => createJobRule?.(),
   guardTables,

@@ -8,11 +8,13 @@ import type { HazardKind } from '../../model/hazards.ts';
 import { getPublicPerms } from '../../model/public-access.ts';
 import type { JobOptions, NewAclChoice } from '../api.ts';
 import type { NodeRecord } from '../record.ts';
+import { asNodeRecord } from '../source.ts';
 import {
   addsReader,
   chooseInitialAcl,
   findCounterBlockedByAcl,
   findDefaultCounterBlockedByAcl,
+  findTemporaryPerms,
   ignoreOwnLogin,
   inheritsAcl,
   type CounterOptions,
@@ -27,8 +29,9 @@ import {
   isWiderThanParent,
   type ParentAcls,
 } from './ancestor-acls.ts';
+import { createDecision } from './decide.ts';
 import type { RuleContext } from './rule-context.ts';
-import { addWarnings, refuseWrite, type WriteRule, type ZnodeStep } from './step.ts';
+import { addWarnings, refuseWrite, toStep, type WriteRule, type ZnodeStep } from './step.ts';
 import type { WideningGuard } from './widening-guard.ts';
 
 /** Lets a job give a new znode its parent's ACL, where that of the source would open the parent. */
@@ -66,6 +69,21 @@ export const leavesAclToAdmin = ({ plannedLogin, acl, newAcl }: JobOptions): boo
 export const INHERIT_ACL_HINT = 'If the login that applies the plan has ADMIN permission, use --inherit-acl';
 
 const opensAcls = ({ run: { options } }: RuleContext): boolean => !options.acl && options.openAcl === true;
+
+/** A resumed job may find a znode that it has created with its parent's ACL. That is no difference from the source. */
+export function keepChosenAcls({ run, selection, parentAclDefault }: NewAclContext): WriteRule | undefined {
+  if (!run.resumed || selection === undefined || parentAclDefault === undefined) return undefined;
+
+  const creates = new Set(selection.rows.filter(({ token }) => token.startsWith('create')).map(({ path }) => path));
+  return (step) => {
+    const { path, want, differences } = step;
+    const current = asNodeRecord(step.target);
+    if (want === null || current === null || differences.join() !== 'acl' || !creates.has(path)) return step;
+
+    const isOwn = run.log.isOwnChange(path, current, { ...want, acl: current.acl });
+    return isOwn && findTemporaryPerms(current) === null ? toStep(step, createDecision('same'), null) : step;
+  };
+}
 
 /** Sets the `newAcl` of each create, or fails the create if it can get no ACL. */
 export function chooseNewAcl(context: NewAclContext, counters: Omit<CounterOptions, 'session'>): WriteRule {

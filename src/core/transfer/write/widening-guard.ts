@@ -63,6 +63,11 @@ export class WideningGuard {
     return ((this.#candidates.get(source) ?? 0) & getProtectedPerms(parent)) !== 0;
   }
 
+  /** Takes a parent that the job has read but not selected. A lookup would cost a request, or a scan of the file. */
+  readonly noteSourceParent = ({ path, acl }: NodeRecord): void => {
+    this.#loadedParents.set(path, Promise.resolve(acl === null ? Perms.ALL : getPublicPermsLimit(acl)));
+  };
+
   /** Finds the source's parents of the next pairs. Call it after `ancestors.prepare`. */
   async prepare(pairs: readonly ZnodeEntryPair[], ancestors: AncestorAclTracker): Promise<void> {
     const { readSourceParentLimit: readLimit } = this.#options;
