@@ -53,7 +53,7 @@ const znodes = useZnodeRows({
 const rows = computed(() => {
   // A path may occur twice, so it cannot identify a row.
   const numbered = znodes.value.map((row, at) => ({ ...row, id: String(at) }));
-  return listShownRows(numbered, { text: '', showsExpected: true });
+  return listShownRows(numbered, { text: '', showsExpected: true, showsAcls: true });
 });
 
 const isChoice = ({ isDetail, item }: CompareRow): boolean => !isDetail && canCheckDifference(item);

@@ -71,17 +71,17 @@ export const INHERIT_ACL_HINT = 'If the login that applies the plan has ADMIN pe
 const opensAcls = ({ run: { options } }: RuleContext): boolean => !options.acl && options.openAcl === true;
 
 /** A resumed job may find a znode that it has created with its parent's ACL. That is no difference from the source. */
-export function keepChosenAcls({ run, selection, parentAclDefault }: NewAclContext): WriteRule | undefined {
-  if (!run.resumed || selection === undefined || parentAclDefault === undefined) return undefined;
+export function keepChosenAcls({ run, parentAclDefault }: NewAclContext): WriteRule | undefined {
+  if (!run.resumed || parentAclDefault === undefined) return undefined;
 
-  const creates = new Set(selection.rows.filter(({ token }) => token.startsWith('create')).map(({ path }) => path));
   return (step) => {
     const { path, want, differences } = step;
     const current = asNodeRecord(step.target);
-    if (want === null || current === null || differences.join() !== 'acl' || !creates.has(path)) return step;
+    if (run.log.findEarlierWrite(path) !== 'create' || differences.join() !== 'acl' || current === null) return step;
 
-    const isOwn = run.log.isOwnChange(path, current, { ...want, acl: current.acl });
-    return isOwn && findTemporaryPerms(current) === null ? toStep(step, createDecision('same'), null) : step;
+    const isSourceOpen = want?.acl != null && getPublicPerms(want.acl) !== 0;
+    const hasFinalAcl = current.stat?.aversion === 0 && findTemporaryPerms(current) === null;
+    return isSourceOpen && hasFinalAcl ? toStep(step, createDecision('same'), null) : step;
   };
 }
 

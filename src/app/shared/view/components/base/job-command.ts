@@ -82,6 +82,7 @@ const WRITE_RULES: FieldRules<JobSpec<'write'>> = {
   selectsAll: FORMATTED,
   unselected: MUST_BE_UNSET,
   parts: MUST_BE_UNSET,
+  newAcls: MUST_BE_UNSET,
   plan: MUST_BE_UNSET,
 };
 
