@@ -67,7 +67,7 @@ const ALL_OR_NOTHING =
   'The console deletes nothing if it cannot delete all, because it has no --resume to finish a half-deleted tree.';
 const UNTOUCHED = { tree: 'a a/x=old a/y! a/y/z=key!' };
 const REVIEWED = 'The review shows the difference, and the user applies it.';
-const UNSELECTED = 'The review does not select the row, and applies the others.';
+const PARENTS_ACL = "The review does not select the row, and gives the new znode its parent's ACL.";
 const MIXED = 'The review leaves an open child of a private znode for the user to select.';
 const TAKEN = 'A rename refuses a name that is taken.';
 
@@ -119,7 +119,7 @@ const SITUATIONS: Record<string, { readonly warning?: RegExp; readonly rows: rea
   'wider access': { warning: /widensAccess|widerThanParent|more permissive|--accept-acl/, rows: [
     { job: 'overwrite', title: 'keeps the ACL of a private target', arrange: withPrivateTarget, declines: true,
       ends: 'asks', tree: 'a a/x=old b=theirs!', warns: true,
-      differs: { dialog: [{ ends: 'done' }, UNSELECTED] } },
+      differs: { dialog: [{ ends: 'done', tree: 'a a/x=old b=theirs! b/x=old!' }, PARENTS_ACL] } },
     { job: 'overwrite', title: 'narrows an ACL', arrange: inOrder(() => create({ a: 'old' }, PRIVATE), () => create({ b: 'theirs' })),
       ends: 'done', tree: 'a=old! b=old!', warns: false },
     ...(['copy', 'move'] as const).map((job) =>
