@@ -60,7 +60,7 @@ function toRefusal(error: unknown): RouteResult {
   throw error;
 }
 
-const waitForJob = ({ app }: RouteSetup, { jobId }: TransferJob): Promise<TransferJob> =>
+export const waitForJob = ({ app }: Pick<RouteSetup, 'app'>, { jobId }: TransferJob): Promise<TransferJob> =>
   pollUntilValueAvailable('the job ends', async () =>
     (await app.call('jobs.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null),
   );

@@ -3,6 +3,8 @@
  * into the situations of MECHANISMS.md. All routes must have the same outcome, unless the row gives the reason.
  */
 
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { ProfileDraft } from '#app/connections/contract/connections.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
@@ -13,7 +15,7 @@ import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { startInteropApp, type InteropTestApp } from '../services/app.ts';
 import { createWithCounter } from './cleanup-suite.ts';
 import { HAZARD_CASES, toCommand, toConsoleLine, type ArrangedHazardKind } from './hazard-cases.ts';
-import { review, ROUTES, type JobName, type RouteName, type RouteResult } from './hazard-routes.ts';
+import { review, ROUTES, waitForJob, type JobName, type RouteName, type RouteResult } from './hazard-routes.ts';
 import { create, FOREIGN, PRIVATE, read, run, set, useScriptServer, world } from './script-support.ts';
 
 interface Outcome {
@@ -242,6 +244,26 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a job by every route'
       await review({ app, connectionId, profile: {}, from: path('a'), to: path('b') }, 'copy', job);
       expect((await read()).get(written)).toEqual(before.get(written));
     });
+  });
+
+  test("a command applies a review's plan with the parent's ACL, and refuses opensParent without it", async () => {
+    await create({ a: '', 'a/new': 'value' });
+    await create({ b: '' }, PRIVATE);
+    await using app = startInteropApp();
+    const connectionId = await openConnection(app);
+    const from = { kind: 'live', connectionId, path: path('a') } as const;
+    const options = { policy: 'overwrite', removeExtra: false, acl: true, ephemerals: false, reviewed: true } as const;
+    const work = { kind: 'write', from, connectionId, path: path('b'), only: null, ...options } as const;
+    const { jobId } = await waitForJob({ app }, await app.call('jobs.read', { work, dryRun: true }));
+    const { items } = await app.call('jobs.items', { jobId, actions: ['create'], from: 0, count: 1 });
+    const rows = items.map((row) => ({ path: row.path, token: row.review?.token ?? '' }));
+    const file = join(world.home, 'release.plan');
+    writeFileSync(file, (await app.call('jobs.formatPlan', { work, rows })).text);
+
+    expect((await run(toCommand({}, []))).code).toBe(2);
+    const applied = await run(toCommand({}, ['--plan', file]));
+    expect(applied.code, applied.err).toBe(0);
+    expect(await describeTree()).toBe('a a/new=value b! b/new=value!');
   });
 
   describe.each(Object.entries(SITUATIONS))('with %s', (_hazard, { warning, rows }) => {
