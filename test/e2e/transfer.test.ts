@@ -223,7 +223,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await compareDialog.getByRole('checkbox', { name: 'Include ephemeral znodes' }).click();
     await compareDialog.getByRole('button', { name: 'Compare', exact: true }).click();
     const compare = getJobTab(page, 'Compare');
-    await compare.getByText('5 differences').waitFor();
+    await compare.getByText('4 differences').waitFor();
+    await compare.getByRole('button', { name: '1 znode differs in its ACL' }).click();
     const diffs = compare.getByRole('region', { name: 'Difference', exact: true });
     await getDifferenceRow(page, 'limits').click();
     await diffs.getByText('world:anyone:crwa', { exact: true }).waitFor();
