@@ -2,7 +2,7 @@
 
 import { DOMWrapper } from '@vue/test-utils';
 import { expect, test } from 'vitest';
-import { h } from 'vue';
+import { defineComponent, h } from 'vue';
 import { describeComparisonSides, shouldFoldAcls } from '#app/compare/view/compare-sides.ts';
 import { describeActivityEntry } from '#app/jobs/view/activity-text.ts';
 import { useJobsStore, type TransferZnodeDetails, type TransferZnodeResult } from '#app/jobs/view/stores/jobs.ts';
@@ -28,11 +28,11 @@ const describeSide = (label: string, znode: TransferZnodeDetails | null): string
   `${label}: ${znode?.data ? decodeUtf8(znode.data) : 'missing'} (${znode?.acl?.[0]?.id.scheme ?? '-'})`;
 
 stubComponents({
-  NodeDiff: {
-    props: ['a', 'b', 'labelA', 'labelB'],
-    setup: (props: DiffProps) => () =>
+  NodeDiff: defineComponent(
+    (props: DiffProps) => () =>
       h('p', `${describeSide(props.labelA, props.a)} → ${describeSide(props.labelB, props.b)}`),
-  },
+    { props: ['a', 'b', 'labelA', 'labelB'] },
+  ),
 });
 
 const SETUP = { isTargetProtected: true, environment: 'development' } as const;
