@@ -16,9 +16,21 @@ export const PreviewedWriteSchema = v.object({
   acl: v.optional(v.array(AclSchema)),
   isModeUnknown: v.optional(v.boolean()),
   hasDefaultAcl: v.optional(v.boolean()),
+  aclChoice: v.optional(v.picklist(['parent', 'source', 'stated', 'unstated'])),
   values: v.optional(v.object(valueDetailFields)),
   versions: valueDetailFields.versions,
 });
+
+/** The IDs of the settings that are selected in one znode of a comparison, and the side that gets them. */
+export const CopiedSettings = v.object({ to: v.picklist(['a', 'b']), ids: v.array(v.string()) });
+export type CopiedSettings = v.InferOutput<typeof CopiedSettings>;
+
+/** See `NewAclAnswers` in src/core/transfer/api.ts. */
+export const NewAclAnswers = v.object({
+  fromSource: v.optional(v.pipe(v.array(v.string()), v.maxLength(MAX_REVIEW_ROWS))),
+  stated: v.optional(v.pipe(v.array(AclSchema), v.minLength(1))),
+});
+export type NewAclAnswers = v.InferOutput<typeof NewAclAnswers>;
 
 /** See `ReviewSelection` in src/core/transfer/api.ts. It is not part of a job's record, which every event carries. */
 export const ReviewSelection = v.object({
