@@ -14,18 +14,27 @@ const isOffered = (): boolean => document.body.textContent.includes('Write anywa
 test('a refusal keeps the ticks, and Write anyway also covers a row that changes later', async () => {
   const { ensemble, read } = await openCopy({ beat: ['1', '2'], offset: ['3', '4'], other: ['5', '6'] });
   await checkRows('other');
-  await fill(/to confirm/, 'b');
   ensemble.put('/b/beat', '7');
   await click('Copy 2 znodes');
   await waitForText('Nothing was written, because 1 selected znode has changed in the target: /b/beat.');
   expect(listSelected()).toEqual(['beat', 'offset']);
 
-  await fill(/to confirm/, '');
-  expect(await isDisabled('Write anyway')).toBe(true);
-  await fill(/to confirm/, 'b');
   ensemble.put('/b/offset', '8');
   await click('Write anyway');
   await waitFor(() => expect(['/b/beat', '/b/offset', '/b/other'].map(read)).toEqual(['1', '3', '6']));
+});
+
+test('on production, Write anyway needs the typed name that its job needs', async () => {
+  const values = Array.from({ length: 51 }, (_, at): [string, [string, string]] => [`n${at}`, ['1', '2']]);
+  const { ensemble } = await openCopy(Object.fromEntries(values));
+  await fill(/to confirm/, 'b');
+  ensemble.put('/b/n0', '3');
+  await click('Copy 51 znodes');
+  await waitForText('Nothing was written');
+  await waitFor(async () => expect(await isDisabled('Write anyway')).toBe(false));
+
+  await fill(/to confirm/, '');
+  expect(await isDisabled('Write anyway')).toBe(true);
 });
 
 test('a setting that begins to differ is not ticked, and Write anyway keeps it', async () => {

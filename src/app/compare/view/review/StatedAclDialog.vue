@@ -7,6 +7,8 @@ import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 
+const EXAMPLE_ACL = 'world:anyone:r,auth::cdrwa';
+
 const { acl } = defineProps<{ acl: readonly Acl[] | undefined }>();
 const emit = defineEmits<{ stated: [acl: Acl[]] }>();
 const { t } = useText();
@@ -33,7 +35,7 @@ function submit(): boolean {
     <TextField
       v-model="text"
       mono
-      placeholder="world:anyone:r,auth::cdrwa"
+      :placeholder="EXAMPLE_ACL"
       :label="t('jobReview.newAcl.label')"
       :hint="t('jobReview.newAcl.hint')"
       :problem="problem"
