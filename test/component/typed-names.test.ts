@@ -3,12 +3,13 @@
 import { expect, test, vi } from 'vitest';
 import { h } from 'vue';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { historyMessages } from '#app/history/view/i18n/en/history.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import * as timeSlicing from '#app/shared/view/base/time-slicing.ts';
 import { parseAcl, type Acl } from '#core/model/acl.ts';
 import DeleteJobDialog from '#features/transfer/view/DeleteJobDialog.vue';
-import { click, fill, findControl, isDisabled, waitFor, waitForText } from './support/controls.ts';
+import { click, fill, findControl, isDisabled, selectOption, waitFor, waitForText } from './support/controls.ts';
 import { checkRows, createSides, listRows, showReview, waitForPlan, type Znodes } from './support/differences.ts';
 import { openWindow } from './support/window.ts';
 
@@ -108,6 +109,21 @@ test('an undo that restores an ACL asks for the name', async () => {
   setSourceAcl(sides, 'world:anyone:rwa');
   await openUndoOfCopy(sides);
   await expectQuestion(/^Undo \d/, 'b');
+});
+
+test.each([
+  ['world:anyone:cdrwa', null],
+  ['world:anyone:rwa', 'b'],
+])('an undo that overwrites a recreated znode with the ACL %s asks for the name %s', async (acl, name) => {
+  const sides = await createSides({ ...createValues(1), extra: [null, 'x'] });
+  await runJob(toCopy(sides));
+  sides.ensemble.put('/b/extra', 'again', [parseAcl(acl) as Acl]);
+  const [operation] = await listOperations(sides);
+  await sides.showDialog({ kind: 'undo', connectionId: sides.connectionId, operation: operation!, indexes: null });
+  await expectQuestion(/^Undo 1/, null);
+
+  await selectOption(historyMessages.conflicts, 'Overwrite');
+  await expectQuestion(/^Undo 2/, name);
 });
 
 test("an undo's button is disabled until the rows of its preview are listed", async () => {

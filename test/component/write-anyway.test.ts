@@ -24,6 +24,27 @@ test('a refusal keeps the ticks, and Write anyway also covers a row that changes
   await waitFor(() => expect(['/b/beat', '/b/offset', '/b/other'].map(read)).toEqual(['1', '3', '6']));
 });
 
+test.each([
+  ['the job has written', 'x'.repeat(600_000), 'Not atomic', 'off'],
+  ['another client has written', 'on', 'Atomic', 'on'],
+])('the tick of a value that %s does not pass to its folded ACL', async (_, value, atomicity, meanwhile) => {
+  const setup = { ...DEVELOPMENT, isTargetProtected: true };
+  const { ensemble, read, readAcl } = await openCopy({ beat: ['1', '2'], flag: [value, 'off'] }, setup);
+  const acl = readAcl('/b/flag');
+  await checkRows('beat', 'flag');
+  await waitForPlan();
+  await waitForText(atomicity);
+
+  ensemble.put('/b/beat', '7');
+  if (meanwhile === value) ensemble.put('/b/flag', value);
+  await click('Copy 2 znodes');
+  await waitForText('Write anyway');
+  await waitFor(async () => expect(await isDisabled('Write anyway')).toBe(false));
+  await click('Write anyway');
+  await waitFor(() => expect(read('/b/beat')).toBe('1'));
+  expect([read('/b/flag'), readAcl('/b/flag'), readAcl('/b/beat')]).toEqual([value, acl, acl]);
+});
+
 test('on production, Write anyway needs the typed name that its job needs', async () => {
   const values = Array.from({ length: 51 }, (_, at): [string, [string, string]] => [`n${at}`, ['1', '2']]);
   const { ensemble } = await openCopy(Object.fromEntries(values));

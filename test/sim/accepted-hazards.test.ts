@@ -140,11 +140,17 @@ test('a reviewed job reads no parents of its source, whose hazard the review has
 });
 
 describe('a stopped job of the window', () => {
-  /** Stops a copy before it reaches the znode that it opens, and resumes it after a restart. */
-  async function resumeAfterRestart(accepts: HazardKind[], editRecord = (line: string) => line) {
+  /**
+   * Stops a copy before it reaches the znode that it opens, and resumes it after a restart.
+   *
+   * @param isCreated Whether a review has selected that znode as a new one below a protected parent.
+   */
+  async function resumeAfterRestart(accepts: HazardKind[], editRecord = (line: string) => line, isCreated = false) {
     const ensemble = await GatedEnsemble.start();
-    for (const path of ['/to', '/from', '/from/a', '/from/b', '/from/c'])
+    const names = Array.from({ length: 12 }, (_, at) => `n${at}`);
+    for (const path of ['/to', '/from', ...names.map((name) => `/from/${name}`)])
       await ensemble.other.create(path, encodeUtf8(path));
+    if (isCreated) await ensemble.other.setACL('/to', parseAclList(LOCAL_ACL_TEXT), -1);
 
     const home = createHome();
     vi.stubEnv('ZOOSCOPE_HOME', home);
@@ -162,13 +168,15 @@ describe('a stopped job of the window', () => {
       stop.abort();
       return Promise.resolve(frame);
     };
-    const params = { connectionId, work, accepts, previewId: null, nodesPerSecondMax: 20 };
+    const rows = [...names, 'z'].map((path) => ({ path, token: 'create' }));
+    const review = { work: { ...work, reviewed: true }, selection: { rows, createsAfter: null, atomic: false } };
+    const params = { connectionId, work, accepts, previewId: null, nodesPerSecondMax: 20, ...(isCreated && review) };
     await window.runJob(() => window.call('jobs.write', params), stop.signal);
     const { jobId } = (await window.call('jobs.list', {}))[0]!;
     await window.close();
 
     await ensemble.other.create('/from/z', encodeUtf8('z'));
-    await ensemble.other.create('/to/z', encodeUtf8('z'), { acl: parseAclList(LOCAL_ACL_TEXT) });
+    if (!isCreated) await ensemble.other.create('/to/z', encodeUtf8('z'), { acl: parseAclList(LOCAL_ACL_TEXT) });
     const file = join(home, 'jobs', `${jobId}.job`);
     writeFileSync(file, editRecord(readFileSync(file, 'utf8')));
 
@@ -183,6 +191,13 @@ describe('a stopped job of the window', () => {
 
   test('is still refused for any other', async () => {
     expect(await resumeAfterRestart([])).toBe('ip');
+  });
+
+  test("gives a new znode its parent's ACL, unless rc.10 has stored it and shown the source's", async () => {
+    expect(await resumeAfterRestart([], undefined, true)).toBe('ip');
+    expect(await resumeAfterRestart([], (line) => line.replace(/,"newAcls":\{\}|"newAcls":\{\},/, ''), true)).toBe(
+      'world',
+    );
   });
 
   test('that rc.10 has stored without its hazards resumes with those that it accepted then', async () => {

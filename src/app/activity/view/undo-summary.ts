@@ -30,7 +30,7 @@ export function describeUndoEffects(preview: UndoPreview): JobEffects {
     writes: countUndoChanges(preview),
     // An entry that the preview has not checked may be a deletion.
     deletes: !isComplete(preview) || items.some(({ action }) => action === 'remove'),
-    changesAcl: items.some(({ action, isAclOnly }) => action === 'change' && isAclOnly),
+    changesAcl: items.some(({ changesAcl }) => changesAcl),
   };
 }
 

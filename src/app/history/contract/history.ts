@@ -153,6 +153,8 @@ export const UndoPreview = v.object({
       /** The znode now and after its write. It is absent beyond a total size, and if either state is unknown. */
       values: v.optional(v.object({ a: v.nullable(TransferZnodeDetails), b: v.nullable(TransferZnodeDetails) })),
       isAclOnly: v.optional(v.literal(true)),
+      /** Set if an existing znode gets another ACL, with or without its data. */
+      changesAcl: v.optional(v.literal(true)),
       /** It is set only if the undo writes on several connections. */
       connectionId: v.optional(v.string()),
     }),

@@ -1,5 +1,6 @@
 /** Builds the preview of an undo. */
 
+import { areAclsEquivalent } from '#core/model/acl-comparison.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { completeIdentities } from '#core/client/explain-denial.ts';
@@ -44,12 +45,24 @@ function predictValues({ entry, current, outcome }: UndoStep) {
   return { a: now, b: { ...now, data, acl, aclMasked, stat: null } };
 }
 
+/** Overwriting a znode that exists again gives it the ACL that it had when it was deleted. */
+const changesAcl = ({ entry, current, outcome }: UndoStep): boolean =>
+  outcome.action === 'change' &&
+  (entry.action === 'setAcl' || (entry.action === 'delete' && !areAclsEquivalent(entry.acl ?? [], current?.acl ?? [])));
+
 function toItems(steps: readonly UndoStep[]): UndoPreview['items'] {
   let room = MAX_SHOWN_BYTES;
   return steps.map((step) => {
     const { planned, entry, current, outcome } = step;
     const part = entry.action === 'setAcl' && current !== null && isUndoWrite(step) ? { isAclOnly: true as const } : {};
-    const item = { index: planned.index, path: entry.path, action: outcome.action, reason: outcome.reason, ...part };
+    const item = {
+      index: planned.index,
+      path: entry.path,
+      action: outcome.action,
+      reason: outcome.reason,
+      ...part,
+      ...(changesAcl(step) && { changesAcl: true as const }),
+    };
     const values = isUndoWrite(step) ? predictValues(step) : undefined;
     const bytes = (values?.a?.data?.length ?? 0) + (values?.b?.data?.length ?? 0);
     if (values === undefined || bytes > room) return item;

@@ -48,6 +48,7 @@ import {
   createLocalDeletionCheck,
   toTransferEngineJobSpec,
   toJobOptions,
+  toStoredWork,
   type JobSpecConversionDeps,
 } from './job-work.ts';
 import type { ChangeWriter } from '../../writes/service/change-writer.ts';
@@ -147,7 +148,8 @@ export class JobService {
     { selection, accepts = [] }: JobConsent = {},
   ): Promise<TransferJob> {
     await this.#load();
-    const entry = this.#newEntry({ ...createJobStartInfo(this.#deps, work, dryRun, rate), accepts });
+    const stored = dryRun ? work : toStoredWork(work);
+    const entry = this.#newEntry({ ...createJobStartInfo(this.#deps, stored, dryRun, rate), accepts });
     await this.#launch(entry, async () => {
       const job = await this.#buildJob(entry, work, false, selection);
       if (selection !== undefined) await this.#store.saveSelection(entry.record.jobId, selection);

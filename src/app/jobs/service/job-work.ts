@@ -154,16 +154,24 @@ async function toEngineReview(
   return { review: selection, compareValues: await createReviewComparer(deps, work) };
 }
 
+/** A restore keeps the recorded ACLs, and only a review shows which ACL a new znode gets. */
+const choosesNewAcls = (work: Extract<TransferJobSpec, { kind: 'write' }>): boolean =>
+  work.reviewed === true && getTransferJobKind(work) !== 'putBack';
+
+/** A stored job without `newAcls` was reviewed with the ACLs of its source, and resumes with those. */
+export const toStoredWork = (work: TransferJobSpec): TransferJobSpec =>
+  work.kind === 'write' && choosesNewAcls(work) ? { ...work, newAcls: work.newAcls ?? {} } : work;
+
 async function toWriteOptions(
   { hooks, plans }: JobSpecConversionDeps,
   work: Extract<TransferJobSpec, { kind: 'write' }>,
+  isResume: boolean,
 ) {
   if (work.plan !== undefined && work.reviewed !== true)
     throw new UsageError('InvalidParams', 'plan: a job that follows a plan must be reviewed');
 
   const planFields = work.plan && (await createPlanFields(hooks, plans.get(work.plan), work));
-  // A restore keeps the recorded ACLs, and only a review shows which ACL a new znode gets.
-  const newAcls = work.reviewed === true && getTransferJobKind(work) !== 'putBack' ? (work.newAcls ?? {}) : undefined;
+  const newAcls = choosesNewAcls(work) ? (work.newAcls ?? (isResume ? undefined : {})) : undefined;
   return { ...pickWriteOptions(work), ...pickSelectedZnodes(work), ...planFields, newAcls };
 }
 
@@ -229,7 +237,7 @@ export async function toTransferEngineJobSpec(
     }
     case 'write': {
       const sides = { from: await side(work.from), to: await live(work.connectionId, work.path) };
-      return { kind: 'write', ...sides, ...(await toWriteOptions(deps, work)), ...reviewed };
+      return { kind: 'write', ...sides, ...(await toWriteOptions(deps, work, isResume)), ...reviewed };
     }
     case 'move': {
       const { policy, keepCounters, children, mappings } = work;

@@ -41,14 +41,20 @@ const widensAccess = ({ warnings }: ReviewRow): boolean => warnings?.includes('w
 const getPlanId = (work: ReviewableJobSpec): string | undefined =>
   work.kind === 'write' ? work.plan?.planId : undefined;
 
-/** Returns the selected rows that stay so after a refusal. Ticked settings need a value that still has rows for them. */
+/**
+ * Returns the selected rows that stay so after a refusal. Ticked settings need a value that still has rows for them,
+ * and the tick of a value that no longer differs must not pass to its znode's ACL.
+ */
 function findKeptRows(list: DifferenceRows, next: readonly ReviewRow[], earlier: readonly ReviewRow[]): Set<string> {
   const busy = findBusyRows(
     next.filter(({ path }) => list.selected.value.has(path)),
     earlier,
   );
-  const fitsTicks = ({ path, review }: ReviewRow): boolean =>
-    !checksOnlyParts(list.selected.value.get(path) ?? []) || Boolean(review?.values?.settings?.length);
+  const fitsTicks = ({ path, differences, review }: ReviewRow): boolean => {
+    const ticked = list.selected.value.get(path) ?? [];
+    if (!differences.includes('data') && planZnodeCopy(ticked).keepsAcl) return false;
+    return !checksOnlyParts(ticked) || Boolean(review?.values?.settings?.length);
+  };
   return new Set(next.filter((row) => busy.has(row.path) && fitsTicks(row)).map(({ path }) => path));
 }
 
