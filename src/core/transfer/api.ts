@@ -258,6 +258,8 @@ export interface JobOptions extends ExclusionOptions {
   readonly accepts?: readonly HazardKind[] | undefined;
   /** Set if no dry run has preceded an import or a copy. It then makes its own plan, and is one transaction if that fits. */
   readonly plansFirst?: boolean | undefined;
+  /** Set if an earlier dry run has raised `sourceChanged`. The job then holds even a large source in memory. */
+  readonly isSourceBusy?: boolean | undefined;
   /**
    * Who will make the writes that a plan or a dry run finds. Without it, permissions are left to the server, because
    * skipACL allows every write.

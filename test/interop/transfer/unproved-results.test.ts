@@ -198,7 +198,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
       await expectEveryJobOnce();
     });
 
-    test.each(['cp -r', 'mirror'])('by %s has every job once too', async (verb) => {
+    test.each([
+      ['cp -r', 'small'],
+      ['mirror', 'large'],
+    ])('by %s of a %s source has every job once too', async (verb, size) => {
+      if (size === 'large') await enlargeSource();
       const sides = `zk://${await openDistantLink()}${world.root} ${target()}`;
       const { code, err } = await whileJobsMove(() => runInConsole(`${verb} ${sides}`));
 

@@ -67,8 +67,10 @@ export class CopySourceWatch {
   }
 
   /** Call this before the first pass. With a rate limit, another pass would take as long as the writes. */
-  async holdIfSmall(): Promise<void> {
+  async holdAtStart(): Promise<void> {
     const { resumed, options } = this.#run;
+    if (options.isSourceBusy && this.#watch.problem === null) return this.#hold(MAX_BUSY_BYTES);
+
     const isSmall = (this.#watch.nodesTotal ?? Infinity) <= MAX_SMALL_ZNODES;
     if (isSmall && !resumed && !options.nodesPerSecondMax) await this.#hold(MAX_SMALL_BYTES);
   }

@@ -51,7 +51,7 @@ export async function copySubtree(
 ): Promise<number> {
   const copy = await openCopy(run, spec, checkpoint);
   await assertNoPossibleRevert(run, copy);
-  await copy.watch?.holdIfSmall();
+  await copy.watch?.holdAtStart();
 
   if (run.options.dryRun) await previewCopy(run, copy);
   else

@@ -77,11 +77,22 @@ export async function runConfirmedJob(call: CommandInvocation, request: Confirme
   const { work, session = call.session, weight = 'many', inheritsAcls, skipIgnored, newAcl, accepts = [] } = request;
   const acl = !inheritsAcls && newAcl === undefined;
   const options = { acl, newAcl, skipIgnored, accepts: [...listFlagAcceptances(call), ...accepts] };
-  const job = { ...request, session, weight, options, root: work.kind === 'setAcl' ? work.at.path : work.to.path };
+  let job: ConfirmedJob = {
+    ...request,
+    session,
+    weight,
+    options,
+    root: work.kind === 'setAcl' ? work.at.path : work.to.path,
+  };
   throwIfSessionReadOnly(session);
 
   await planAskAndApply({
-    plan: () => planJob(call, job),
+    async plan() {
+      const plan = await planJob(call, job);
+      if (plan.hazards.some(({ kind }) => kind === 'sourceChanged'))
+        job = { ...job, options: { ...options, isSourceBusy: true } };
+      return plan;
+    },
     ask: (plan) => askAboutPlan(call, job, plan),
     apply: (plan, consent) => applyPlan(call, job, plan, consent),
   });
