@@ -1,6 +1,6 @@
 /** Tests in the browser, on an Apache server: copying from an open subtree to a protected one. */
 
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
@@ -15,6 +15,19 @@ const HIDDEN = [
   { ...LOOPBACK, perms: 15 },
   { perms: 31, scheme: 'digest', id: 'admin:x1nq8J5GOJVPY6zgzhtTtA9izLc=' },
 ];
+
+/** Whether no scrolling ancestor cuts off the element's top or bottom. */
+const isInView = (locator: Locator): Promise<boolean> =>
+  locator.evaluate(
+    (element) =>
+      new Promise<boolean>((resolve) => {
+        const observer = new IntersectionObserver(([entry]) => {
+          observer.disconnect();
+          resolve(entry!.intersectionRect.height >= entry!.boundingClientRect.height - 1);
+        });
+        observer.observe(element);
+      }),
+  );
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a promotion', () => {
   const suite = setUpBrowserSuite();
@@ -62,7 +75,31 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a promoti
     await dialog.getByRole('button', { name: 'Use ACL' }).click();
     await getDifferenceRow(page, 'vault/region').getByText('Create it (stated ACL').waitFor();
 
-    await page.getByRole('button', { name: 'Copy 3 znodes' }).click();
+    await other.set('/prod/features.json', '{"newCheckout": false, "limit": 10}');
+    await toggleReviewRow(page, 'limit');
+    const writeAnyway = page.getByRole('button', { name: 'Write anyway', disabled: false });
+    await writeAnyway.waitFor();
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await getDifferenceRow(page, 'fraud-rules.json').click();
+    await retryUntilPasses(async () => expect(await isInView(page.locator('.line-insert').first())).toBe(true));
+    await captureScreenshotVariants(app, page, 'promotion-busy');
+
+    await page.getByRole('button', { name: 'Use source’s ACL' }).click();
+    const hazard = page.getByText('1 new znode may be accessible');
+    await hazard.waitFor();
+    await page.setViewportSize({ width: 800, height: 600 });
+    for (const button of [writeAnyway, page.locator('.review-footer .apply')]) {
+      await retryUntilPasses(async () => {
+        await button.scrollIntoViewIfNeeded();
+        expect([await isInView(hazard), await isInView(button)]).toEqual([true, true]);
+      });
+    }
+    await captureScreenshotVariants(app, page, 'promotion-narrow');
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await page.getByRole('button', { name: 'Use parent’s ACL' }).click();
+    await hazard.waitFor({ state: 'detached' });
+
+    await writeAnyway.click();
     await retryUntilPasses(async () => expect((await other.get('/prod/log-level')).data.toString()).toBe('debug'));
     const paths = ['log-level', 'fraud-rules.json', 'vault/region'];
     const acls = await Promise.all(paths.map(async (path) => (await other.getAcl(`/prod/${path}`)).acl));

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 /**
  * The differences of a comparison, a review or a preview: the table, the diff of the current row, and the footer. The footer grows
- * into the diff, so that no row moves under the pointer.
+ * into the diff, so that no row moves under the pointer. If that is not enough, it covers the last rows.
  */
-import { computed, ref, watch } from 'vue';
+import { useElementSize } from '@vueuse/core';
+import { computed, ref, useTemplateRef, watch } from 'vue';
 import ListWithDiff from '../../shared/view/components/patterns/ListWithDiff.vue';
 import { getVirtualTablePx } from '../../shared/view/components/patterns/table-rows.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -38,6 +39,8 @@ const emit = defineEmits<{ open: [row: CompareRow]; checked: [] }>();
 defineSlots<{ diff: (props: { row: CompareRow }) => unknown; empty?: () => unknown; footer?: () => unknown }>();
 const { t } = useText();
 
+const { height: footerPx } = useElementSize(useTemplateRef<HTMLElement>('footer'));
+
 const rows = computed(() => list.rows.value);
 const active = ref<number>(0);
 watch(rows, () => (active.value = Math.max(0, Math.min(active.value, rows.value.length - 1))));
@@ -54,6 +57,7 @@ function check(change: TickChange): void {
     v-if="activeRow"
     class="differences"
     :list-px="getVirtualTablePx(rows.length)"
+    :style="{ '--footer-height': `${footerPx}px` }"
     :diff-share="46"
     :hides-diff="hidesDiff"
   >
@@ -77,7 +81,7 @@ function check(change: TickChange): void {
         <section class="diff" tabindex="0" :aria-label="t('compare.difference')">
           <slot name="diff" :row="activeRow" />
         </section>
-        <slot name="footer" />
+        <div ref="footer"><slot name="footer" /></div>
       </div>
     </template>
   </ListWithDiff>
@@ -89,8 +93,12 @@ function check(change: TickChange): void {
 
 <style scoped>
 .differences {
-  min-height: 380px;
+  min-height: max(380px, var(--footer-height, 0px) + 120px);
   margin-inline: calc(-1 * var(--s-6));
+}
+
+.differences :deep(.splitter .handle + .pane) {
+  min-height: var(--footer-height);
 }
 
 .pane {

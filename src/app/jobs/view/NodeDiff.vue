@@ -97,6 +97,7 @@ const mayWidenAccess = computed(() => {
   const before = a ? a.acl : sourceAcl;
   return b?.acl != null && before !== undefined && (before === null || widensAccess(before, b.acl));
 });
+const leadsWithAcls = computed(() => (a && b ? acls.value.a !== acls.value.b : mayWidenAccess.value));
 const omittedAcl = computed(() =>
   sourceAcl && b?.acl && matchAcls(sourceAcl, b.acl) === 'different' ? sourceAcl.map(formatAcl).join(', ') : null,
 );
@@ -119,7 +120,7 @@ const omittedAcl = computed(() =>
       }}</Button>
       <slot />
     </DiffFrame>
-    <div v-if="showsAcls" class="acls" :class="{ differ: acls.a !== acls.b }">
+    <div v-if="showsAcls" class="acls" :class="{ differ: acls.a !== acls.b, leading: leadsWithAcls }">
       <template v-if="isAclOnly">
         <p>{{ labelA }}</p>
         <p>{{ labelB }}</p>
@@ -176,8 +177,8 @@ const omittedAcl = computed(() =>
 }
 
 /* On a laptop screen, the pane scrolls, and a change of the ACL would be out of sight below the data. */
-.acls.differ,
-.omitted {
+.acls.leading,
+.acls.leading ~ .omitted {
   order: -1;
 }
 

@@ -51,16 +51,16 @@ const massDeletionText = computed(() => {
 
 <template>
   <div class="review-footer">
-    <div class="notes stack gap-1" tabindex="0" role="group" :aria-label="t('jobReview.notes')">
-      <RefusalNotes :applying="applying" :planning="planning" :root="root" @refresh="emit('refresh')" />
+    <div class="notes stack gap-1" role="group" :aria-label="t('jobReview.notes')">
+      <ReviewNotes
+        v-if="preview"
+        :preview="preview"
+        :selected-rows="rows"
+        @change="emit('change', $event)"
+        @refresh="emit('refresh')"
+      />
       <SelectionNotes :list="list" :planning="planning" :preview="preview" :root="root" @refresh="emit('refresh')" />
       <template v-if="preview">
-        <ReviewNotes
-          :preview="preview"
-          :selected-rows="rows"
-          @change="emit('change', $event)"
-          @refresh="emit('refresh')"
-        />
         <NoticeBar
           v-if="savedPlan && preview.job.state === 'done'"
           :severity="isPartialPlan ? 'warning' : 'info'"
@@ -69,6 +69,7 @@ const massDeletionText = computed(() => {
         <NoticeBar v-if="unlock" :text="unlock.note" />
         <NoticeBar v-if="applying.isPartialMove.value" severity="warning" :text="t('jobReview.partialMove')" />
       </template>
+      <RefusalNotes :applying="applying" :planning="planning" :root="root" @refresh="emit('refresh')" />
     </div>
     <TypedConfirmation
       v-if="confirmation && needsName"
@@ -124,31 +125,22 @@ const massDeletionText = computed(() => {
 <style scoped>
 .review-footer {
   display: flex;
-  flex: 0 1 auto;
   flex-direction: column;
-  min-height: 0;
   border-top: 1px solid var(--line);
   background: var(--bg-sunken);
 }
 
+/* The notes never scroll, and precede the buttons, so that no button is in view without the hazards that it accepts. */
 .notes {
-  min-height: 0;
   padding: 6px var(--s-6) 0;
-  overflow: auto;
-  outline-offset: -2px;
 }
 
 .notes:not(:has(> *)) {
   display: none;
 }
 
-.notes > :deep(*) {
-  flex: none;
-}
-
 .review-footer > .consent {
   display: flex;
-  flex: none;
   flex-flow: row wrap;
   align-items: center;
   justify-content: flex-end;
@@ -161,7 +153,6 @@ const massDeletionText = computed(() => {
 }
 
 .bar {
-  flex: none;
   padding: 6px var(--s-6);
 }
 

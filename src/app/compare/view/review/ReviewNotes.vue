@@ -62,6 +62,8 @@ function acceptEditedFile(): void {
 </script>
 
 <template>
+  <JobWarnings :warnings="warnings" :denials="preview.job.denials" />
+  <NoticeBar v-if="isLockedOut" :text="t('jobReview.withoutAcls')" />
   <NoticeBar
     v-if="preview.job.failure?.code === 'NotInFile' && isFromSnapshot(preview.work)"
     :text="t('jobReview.notInSnapshot', { path: preview.work.path })"
@@ -94,8 +96,6 @@ function acceptEditedFile(): void {
     severity="warning"
     :text="count('jobReview.cut', preview.unlistedCreates, { listed: preview.rows.length })"
   />
-  <JobWarnings :warnings="warnings" :denials="preview.job.denials" />
-  <NoticeBar v-if="isLockedOut" :text="t('jobReview.withoutAcls')" />
   <p v-if="losesModes" class="text-note">{{ t('jobReview.modeUnknown') }}</p>
   <NoticeBar v-if="heapWarning" severity="warning" :text="translateBackend(heapWarning)" />
   <HistorySpaceWarning :bytes="preview.job.undoBytes ?? 0" />

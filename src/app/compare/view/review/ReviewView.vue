@@ -147,7 +147,7 @@ function goBack(): void {
     >
       <template #tools>
         <div class="source">
-          <span class="muted">{{ t('jobReview.from') }}</span>
+          <span class="from muted">{{ t('jobReview.from') }}</span>
           <SlotOutlet v-if="reviewSourceSlot.select(slotProps).length > 0" :of="reviewSourceSlot" :props="slotProps" />
           <template v-else>
             <ConnectionBadge
@@ -267,6 +267,10 @@ function goBack(): void {
 
   /* A long name is truncated, instead of moving the buttons onto a second line. */
   width: 180px;
+}
+
+.from {
+  flex: none;
 }
 
 .origin:has(> *) {
