@@ -153,6 +153,15 @@ test("if the parent's ACL is hidden, the row warns until the user states one", a
   expect(['/t/new', '/t/new/leaf'].map(readAcl)).toEqual([HIDDEN, HIDDEN]);
 });
 
+test('a child that inherits a stated ACL with an auth entry is not wider than its parent', async () => {
+  const { review, readAcl } = await setUp({ '/t': HIDDEN, '/s/new/leaf': OPEN });
+  const { rows, apply } = await review({ newAcls: { stated: parseAclList(`${BOB_DIGEST_ID}:cdrwa,auth::cdrw`) } });
+  expect(rows.filter(({ warnings }) => warnings?.includes('widerThanParent'))).toEqual([]);
+
+  await apply(new Set(['new', 'new/leaf']));
+  expect(['/t/new', '/t/new/leaf'].map(readAcl)).toEqual([HIDDEN, HIDDEN]);
+});
+
 test('a stated ACL warns if it gives a value a reader whom its source excludes', async () => {
   const source = `${ALICE_DIGEST_ID}:cdrwa,world:anyone:w`;
   const { review } = await setUp({ '/t': `${BOB_DIGEST_ID}:cdwa,${ALICE_DIGEST_ID}:cdrw`, '/s/new': source });

@@ -182,9 +182,12 @@ function listWarnings(
 
   // A substitute ACL has its own warning, so it counts only if the ACL of the source is wider too.
   const compared = grant.masked && source.acl !== null ? [acl, source.acl] : [acl];
+  // A parent that this job creates may have `auth` entries too.
+  const expand = (each: readonly Acl[]) => expandAuthSchemeAclEntries(each, session);
+  const storedParent = { ...parent, acl: parent.acl && expand(parent.acl) };
   const isWider = opensAcls(context)
     ? getProtectedPerms(parent) !== 0
-    : compared.every((each) => isWiderThanParent(parent, expandAuthSchemeAclEntries(each, session)));
+    : compared.every((each) => isWiderThanParent(storedParent, expand(each)));
   if (isWider) warnings.push('widerThanParent');
   if (stated && (getPublicPerms(stated) & getProtectedPerms(parent)) !== 0) warnings.push('opensParent');
 
