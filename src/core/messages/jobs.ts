@@ -21,7 +21,7 @@ export const jobMessages = defineMessages('job', {
     'the source {source} is inside the target {target}, where the job would delete znodes. Select another target',
   changedAfterPreview: '{path} changed after the preview. Review the differences again',
   sourceChangedAfterPreview: 'the source of {path} changed after the preview. Review the differences again',
-  keptChanging: '{path} changed again during each of {n} attempts. Stop the client that writes it, or clear its row',
+  keptChanging: '{path} changed again during each of {n} attempts. Stop the client that writes it, and try again',
   multiRefused: 'the server did not apply the transaction: {cause}',
   quotaExceeded: 'writing {path} would exceed a hard quota (QuotaExceeded)',
   quotaUndone:

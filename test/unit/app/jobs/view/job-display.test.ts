@@ -70,6 +70,10 @@ describe('the description of a job item', () => {
   const describeWith = (change: Partial<Parameters<typeof describeItem>[0]>): string =>
     describeItem({ ...base, differences: [...base.differences], ...change });
 
+  test('advises stopping the writer of a znode that has failed with BadVersion', () => {
+    expect(describeWith({ action: 'fail', reason: 'BadVersion' })).toContain('Stop the client that writes it');
+  });
+
   test('lists the differences, followed by the reason', () => {
     expect(describeWith({})).toBe('data, ACL');
     expect(describeWith({ reason: 'changed' })).toBe('data, ACL, modified in the meantime');

@@ -126,7 +126,11 @@ export const jobsMessages = {
     sequence:
       'Sequence counters cannot be copied. As a result, new sequential znodes will sort before the copied znodes or conflict with their names. The affected parent znodes include {paths}.',
   },
-  reasons: ENGLISH_RESULT_REASONS,
+  reasons: {
+    ...ENGLISH_RESULT_REASONS,
+    // A job fails with this code only after it has used up its retries.
+    BadVersion: 'It keeps changing (BadVersion). Stop the client that writes it.',
+  },
   saving: {
     label: 'Choose how to delete',
     readsLargeValues:

@@ -110,6 +110,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
       '顺序节点的计数器无法复制。在 {paths} 等父节点下新建的顺序节点会排在已复制的节点之前，或与已复制的节点重名。',
   },
   reasons: {
+    BadVersion: '该节点不断被修改（BadVersion），请停止写入它的客户端',
     aclRepaired: '替换临时 ACL（由中断的任务遗留）',
     needsLogin: '该节点的 ACL 不允许当前会话创建子节点，请先添加凭据',
     parentAclUnknown: '无法完整读取父节点的 ACL，请添加对父节点有 ADMIN 权限的凭据',

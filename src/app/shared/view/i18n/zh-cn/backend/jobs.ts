@@ -19,7 +19,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     sourceInTarget: '源 {source} 位于目标 {target} 之内，而此任务会删除目标中的节点，可能误删源节点。请选择其他目标',
     changedAfterPreview: '{path} 在预览之后发生了变化。请重新检查差异',
     sourceChangedAfterPreview: '{path} 的源在预览之后发生了变化。请重新检查差异',
-    keptChanging: '{path} 在 {n} 次尝试中每次都再次被修改。请停止写入它的客户端，或取消选择该行',
+    keptChanging: '{path} 在 {n} 次尝试中每次都再次被修改。请停止写入它的客户端，然后重试',
     multiRefused: '服务器未应用所选的更改：{cause}',
     quotaExceeded: '写入 {path} 会超出硬配额（QuotaExceeded）',
     quotaUndone: '写入 {path} 会超出硬配额（QuotaExceeded），因此任务已撤销其 {n} 次写入',
