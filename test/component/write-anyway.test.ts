@@ -1,7 +1,8 @@
 /** Tests what a review, Compare and an undo offer after another client has changed the target. */
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { historyMessages } from '#app/history/view/i18n/en/history.ts';
+import { useHistoryStore } from '#app/history/view/stores/history.ts';
 import { click, fill, isDisabled, selectOption, waitFor, waitForText } from './support/controls.ts';
 import { checkRows, createSides, listSelected, openComparison, openCopy, waitForPlan } from './support/differences.ts';
 import { stubComponents } from './support/stubs.ts';
@@ -129,6 +130,17 @@ test('Compare does not offer Write anyway for a row that has a new hazard after 
   await click('Copy 1 znode');
   await waitForText('changed since its row was listed: /b/app.');
   expect(isOffered()).toBe(false);
+});
+
+test("an undo's button has no count until its preview has loaded", async () => {
+  const { harness, connectionId, showDialog } = await createSides({}, DEVELOPMENT);
+  await harness.call('node.rename', { connectionId, path: '/b', to: '/c' });
+  const query = { profileId: null, path: null, below: true, from: 0, count: 1 };
+  const operation = (await harness.call('history.list', query)).operations[0]!;
+  vi.spyOn(useHistoryStore(), 'previewUndo').mockReturnValue(new Promise(() => undefined));
+
+  await showDialog({ kind: 'undo', connectionId, operation, indexes: null });
+  expect(await isDisabled(/^Undo$/)).toBe(true);
 });
 
 test('an undo with Overwrite stays open after a later write, and offers Write anyway', async () => {

@@ -105,7 +105,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a connect
   test('an undo on another ensemble is enabled only while its checkbox is selected', LIMITS, async () => {
     await replay(`consoleDelete; consoleConfirm; ${reopenAt('b')}; openUndo`);
     const dialog = driver.page.getByRole('dialog');
-    const getUndoButton = (disabled: boolean) => dialog.getByRole('button', { name: 'Undo 2 changes', disabled });
+    const getUndoButton = (disabled: boolean) =>
+      dialog.getByRole('button', { name: disabled ? 'Undo' : 'Undo 2 changes', exact: true, disabled });
     await getUndoButton(true).waitFor();
     await dialog.getByRole('checkbox', { name: driver.toConnectString('b') }).check();
     await getUndoButton(false).waitFor();

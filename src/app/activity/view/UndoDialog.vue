@@ -88,7 +88,7 @@ const accepts = computed((): HazardKind[] => [
 ]);
 const counterChoice = ref<'undecided' | 'keep' | 'reset'>('undecided');
 const nodeCount = computed(() => preview.value?.total ?? indexes?.length ?? operation.nodes);
-const changeCount = computed(() => (preview.value ? countUndoChanges(preview.value) : nodeCount.value));
+const changeCount = computed(() => (preview.value ? countUndoChanges(preview.value) : 0));
 const onlyMarks = computed(() => preview.value !== null && isAlreadyReverted(preview.value));
 const isBlocked = computed(() => preview.value !== null && changeCount.value === 0 && !onlyMarks.value);
 /** The undo of a single save or deletion is no job. The rename of a leaf has two znodes. */
@@ -127,7 +127,7 @@ const title = computed(() => {
 const submitLabel = computed(() => {
   if (isBlocked.value) return skip && t('history.skip');
   if (onlyMarks.value) return t(`history.${verb.value}Mark`);
-  // Only the preview knows the size of a command's job.
+  // Only the preview knows the count, because a znode can have several entries in the journal.
   return changeCount.value === 0 ? t(`history.${verb.value}`) : count(`history.${verb.value}Count`, changeCount.value);
 });
 /** The key of the ACL checkbox's label. A preview that accepts exposed values no longer names them. */
