@@ -110,7 +110,7 @@ test('Compare offers Write anyway for a row that has changed before it was ticke
   await click('Copy to /b');
   await checkRows('beat', 'offset');
   await waitForText('changed since its row was listed: /b/offset.');
-  expect(await isDisabled('Write anyway')).toBe(true);
+  expect(isOffered()).toBe(false);
 
   await checkRows('offset');
   await click('Write anyway');
@@ -128,8 +128,23 @@ test('Compare does not offer Write anyway for a row that has a new hazard after 
   await waitForText('Atomic');
   ensemble.put('/b/app', 'host=b\nn=2\n');
   await click('Copy 1 znode');
-  await waitForText('changed since its row was listed: /b/app.');
-  expect(isOffered()).toBe(false);
+  await waitForText('Compare again');
+  expect([document.body.textContent.includes('/b/app changed after the preview'), isOffered()]).toEqual([true, false]);
+});
+
+test('if the source changes before Write anyway, Compare shows one notice until it compares again', async () => {
+  const { ensemble } = await openComparison({ beat: ['1', '2'], level: ['3', '4'] }, DEVELOPMENT);
+  const listNotices = () => [...document.querySelectorAll('.notes > *')].map((each) => each.textContent);
+  ensemble.put('/b/beat', '7');
+  await click('Copy to /b');
+  await checkRows('beat', 'level');
+  await waitForText('Write anyway');
+
+  ensemble.put('/a/level', '8');
+  await click('Write anyway');
+  await waitFor(() => expect(listNotices()).toEqual([expect.stringMatching(/source of \/b\/level.*Compare again/)]));
+  await click('Compare again');
+  await waitFor(() => expect(listNotices()).toEqual([]));
 });
 
 test("an undo's button has no count until its preview has loaded", async () => {

@@ -23,24 +23,50 @@ const { applying, planning, root } = defineProps<{
 const emit = defineEmits<{ refresh: [] }>();
 const { t, count } = useText();
 const { failure, busyPaths, canWriteAnyway, unlock, busy } = applying;
+const { outdated } = planning;
 
-const paths = computed(() => busyPaths.value.map((path) => toAbsolutePath(root, path)));
+function formatNames(paths: readonly string[]): string {
+  const named = paths.slice(0, MAX_NAMED).map((path) => toAbsolutePath(root, path));
+  return formatPathsInText(formatWarningPaths({ count: paths.length, paths: named }));
+}
+
+/** Nothing can be written anyway while another row must be compared again. */
+const offeredPaths = computed(() => (outdated.value.length > 0 ? [] : busyPaths.value));
 /** Whether the failure says nothing but that one of these znodes has changed. */
 const isExplained = computed(() =>
-  paths.value.some((path) => jobMessages.changedAfterPreview({ path }).text === failure.value?.messageKeyed?.text),
+  offeredPaths.value.some(
+    (path) =>
+      jobMessages.changedAfterPreview({ path: toAbsolutePath(root, path) }).text === failure.value?.messageKeyed?.text,
+  ),
 );
-const text = computed(() => {
-  const named = paths.value.slice(0, MAX_NAMED);
-  const names = formatPathsInText(formatWarningPaths({ count: paths.value.length, paths: named }));
-  return count(isExplained.value ? 'jobReview.busy.refused' : 'jobReview.busy.changed', paths.value.length, { names });
-});
+const text = computed(() =>
+  count(isExplained.value ? 'jobReview.busy.refused' : 'jobReview.busy.changed', offeredPaths.value.length, {
+    names: formatNames(offeredPaths.value),
+  }),
+);
 const label = computed(() => unlock.value?.extendLabel(t('jobReview.busy.write')) ?? t('jobReview.busy.write'));
+
+function compareAgain(): void {
+  failure.value = null;
+  emit('refresh');
+}
 </script>
 
 <template>
-  <ErrorNote v-if="failure && !isExplained" :failure="failure" />
-  <NoticeBar v-if="paths.length > 0" severity="warning" :text="text">
-    <Button v-if="planning.busyPaths.value.length > 0" size="small" :disabled="busy" @click="emit('refresh')">{{
+  <ErrorNote v-if="failure && !isExplained" :failure="failure">
+    <template v-if="outdated.length > 0" #default>
+      <Button size="small" :disabled="busy" @click="compareAgain">{{ t('jobReview.compareAgain') }}</Button>
+    </template>
+  </ErrorNote>
+  <NoticeBar
+    v-else-if="outdated.length > 0"
+    severity="warning"
+    :text="count('jobReview.outdated', outdated.length, { names: formatNames(outdated) })"
+  >
+    <Button size="small" @click="compareAgain">{{ t('jobReview.compareAgain') }}</Button>
+  </NoticeBar>
+  <NoticeBar v-if="offeredPaths.length > 0" severity="warning" :text="text">
+    <Button v-if="planning.busyPaths.value.length > 0" size="small" :disabled="busy" @click="compareAgain">{{
       t('jobReview.compareAgain')
     }}</Button>
     <Button :key="String(!unlock)" size="small" :disabled="!canWriteAnyway || busy" @click="applying.writeAnyway()">{{

@@ -59,7 +59,7 @@ const massDeletionText = computed(() => {
         @change="emit('change', $event)"
         @refresh="emit('refresh')"
       />
-      <SelectionNotes :list="list" :planning="planning" :preview="preview" :root="root" @refresh="emit('refresh')" />
+      <SelectionNotes :list="list" :planning="planning" :preview="preview" :root="root" />
       <template v-if="preview">
         <NoticeBar
           v-if="savedPlan && preview.job.state === 'done'"

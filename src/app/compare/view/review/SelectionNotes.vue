@@ -22,7 +22,6 @@ const { list, planning, preview, root } = defineProps<{
   preview: FinishedPreview | null;
   root: string;
 }>();
-const emit = defineEmits<{ refresh: [] }>();
 const { t, count } = useText();
 const describeResult = useZnodeJobResultFormatter();
 
@@ -61,7 +60,6 @@ const failure = computed(() => {
   const plan = planning.plan.value;
   return planning.failure.value ?? (plan === preview ? null : plan?.job.failure);
 });
-const outdated = computed(() => planning.outdated.value.map(formatPath));
 </script>
 
 <template>
@@ -69,13 +67,6 @@ const outdated = computed(() => planning.outdated.value.map(formatPath));
     <Button size="small" @click="planning.refresh">{{ t('common.retry') }}</Button>
   </ErrorNote>
   <NoticeBar v-if="planning.plan.value?.isRevised" severity="warning" :text="t('jobReview.revised')" />
-  <NoticeBar
-    v-if="outdated.length > 0"
-    severity="warning"
-    :text="count('jobReview.outdated', outdated.length, { names: shorten(outdated) })"
-  >
-    <Button size="small" @click="emit('refresh')">{{ t('jobReview.compareAgain') }}</Button>
-  </NoticeBar>
   <NoticeBar
     v-for="{ kind, text } in markedNotes"
     :key="kind"
