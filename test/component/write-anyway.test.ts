@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { historyMessages } from '#app/history/view/i18n/en/history.ts';
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
 import { click, fill, isDisabled, selectOption, waitFor, waitForText } from './support/controls.ts';
-import { checkRows, createSides, listSelected, openComparison, openCopy, waitForPlan } from './support/differences.ts';
+import { checkRows, createSides, findRow, listSelected, openComparison, openCopy, waitForPlan } from './support/differences.ts';
 import { stubComponents } from './support/stubs.ts';
 
 stubComponents({ NodeDiff: { inheritAttrs: false, render: () => null } });
@@ -16,13 +16,15 @@ test('a refusal keeps the ticks, and Write anyway also covers a row that changes
   const { ensemble, read } = await openCopy({ beat: ['1', '2'], offset: ['3', '4'], other: ['5', '6'] });
   await checkRows('other');
   ensemble.put('/b/beat', '7');
+  ensemble.put('/b/other', '9');
   await click('Copy 2 znodes');
   await waitForText('Nothing was written, because 1 selected znode has changed in the target: /b/beat.');
   expect(listSelected()).toEqual(['beat', 'offset']);
+  expect(findRow('other').text()).toContain('Keep it');
 
   ensemble.put('/b/offset', '8');
   await click('Write anyway');
-  await waitFor(() => expect(['/b/beat', '/b/offset', '/b/other'].map(read)).toEqual(['1', '3', '6']));
+  await waitFor(() => expect(['/b/beat', '/b/offset', '/b/other'].map(read)).toEqual(['1', '3', '9']));
 });
 
 test.each([

@@ -50,12 +50,13 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a promoti
     await other.create('/prod', '', { acl: [LOOPBACK] });
     await other.create('/prod/features.json', '{"newCheckout": false, "limit": 9}', { acl: [LOOPBACK] });
     await other.create('/prod/log-level', 'warn', { acl: [LOOPBACK] });
-    await other.create('/prod/vault', '', { acl: HIDDEN });
+    await other.create('/prod/vault', 'sealed', { acl: HIDDEN });
 
     const { page, app } = await suite.open();
     await compare(page);
-    await page.getByText('5 differences', { exact: true }).waitFor();
+    await page.getByText('6 differences', { exact: true }).waitFor();
     await page.getByRole('button', { name: '4 znodes differ in their ACLs' }).waitFor();
+    await getDifferenceRow(page, 'vault').getByText('Data', { exact: true }).waitFor();
     await chooseCopyTarget(page, '/prod');
     for (const name of ['log-level', 'fraud-rules.json']) await toggleReviewRow(page, name);
     await getDifferenceRow(page, 'fraud-rules.json').getByText('Create it (parent’s ACL)').waitFor();
@@ -75,6 +76,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a promoti
     await dialog.getByRole('button', { name: 'Use ACL' }).click();
     await getDifferenceRow(page, 'vault/region').getByText('Create it (stated ACL').waitFor();
 
+    await toggleReviewRow(page, 'vault');
+    await getDifferenceRow(page, 'vault').getByText('Overwrite the data', { exact: true }).waitFor();
     await other.set('/prod/features.json', '{"newCheckout": false, "limit": 10}');
     await toggleReviewRow(page, 'limit');
     const writeAnyway = page.getByRole('button', { name: 'Write anyway', disabled: false });

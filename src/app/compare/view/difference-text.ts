@@ -47,7 +47,8 @@ export function describeRow(row: CompareRow, sides: readonly ComparisonSide[], h
   if (row.isExpected) return t('compare.expected.row');
   if (setting !== undefined) return describeSetting(setting, sides, hidesSecrets);
 
-  const text = describeDifference({ ...item, differences }, sides);
+  const isOnlyValue = item.action === 'change' && item.reason === 'aclMasked' && !differences.includes('acl');
+  const text = describeDifference({ ...item, differences, ...(isOnlyValue && { reason: null }) }, sides);
   const reason = kind === 'other' ? undefined : item.wholeValueReason;
   return reason === undefined
     ? text

@@ -110,8 +110,10 @@ function useListing(getWork: () => ReviewableJobSpec) {
     const own = [...list.selected.value.values()]
       .flat()
       .filter(({ id, path }) => last !== null && list.ticks.value.own.has(id) && !altered.has(path));
-    const changed = new Set(isRefresh ? [...last.changed, ...altered] : []);
-    for (const path of changed) cleared.add(path);
+    if (isRefresh) for (const path of [...last.changed, ...altered]) cleared.add(path);
+    // A busy row that had no tick has not lost one.
+    const stillUnticked = findBusyRows(isRefresh ? next.rows : [], last?.rows ?? []).difference(ticked);
+    const changed = new Set(isRefresh ? [...last.changed, ...altered.difference(stillUnticked)] : []);
 
     const shownRows = listShownRows(next.rows, next.work.kind).toSorted((a, b) =>
       comparePathsNaturally(a.path, b.path),
