@@ -1,8 +1,11 @@
 /** Tests what a review, Compare and an undo offer after another client has changed the target. */
 
 import { expect, test, vi } from 'vitest';
+import { h } from 'vue';
+import JobDetail from '#app/activity/view/JobDetail.vue';
 import { historyMessages } from '#app/history/view/i18n/en/history.ts';
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
+import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { click, fill, isDisabled, selectOption, waitFor, waitForText } from './support/controls.ts';
 import { checkRows, createSides, findRow, listSelected, openComparison, openCopy, waitForPlan } from './support/differences.ts';
 import { stubComponents } from './support/stubs.ts';
@@ -102,6 +105,19 @@ test('a job that is no transaction offers Write anyway for the rows that it has 
 
   await click('Write anyway');
   await waitFor(() => expect(read('/b/beat')).toBe('1'));
+});
+
+test('the result of a job that has skipped a busy znode offers a new review', async () => {
+  const large = 'x'.repeat(600_000);
+  const { ensemble, show } = await openCopy({ beat: ['1', '2'], c: [large, ''], d: [large, ''] }, DEVELOPMENT);
+  ensemble.put('/b/beat', '7');
+  await click('Copy 3 znodes');
+  await waitForText('Write anyway');
+
+  const job = useJobsStore().list.find(({ dryRun }) => !dryRun)!;
+  await show(() => h(JobDetail, { job }));
+  await waitForText('A new review can write the znodes');
+  expect(await isDisabled('Review differences…')).toBe(false);
 });
 
 test('Compare offers Write anyway for a row that has changed before it was ticked, unless it was recreated', async () => {

@@ -38,6 +38,7 @@ import JobCounts from '../../jobs/view/JobCounts.vue';
 import JobLocalFiles from '../../jobs/view/JobLocalFiles.vue';
 import ConfirmFileDeletionButton from '../../jobs/view/ConfirmFileDeletionButton.vue';
 import JobProgress from '../../jobs/view/JobProgress.vue';
+import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import JobWarnings from '../../jobs/view/JobWarnings.vue';
 import ReviewConflictsButton from '../../compare/view/review/ReviewConflictsButton.vue';
 import { saveLocalFileOrShowError } from '../../shared/view/base/local-files.ts';
@@ -79,6 +80,14 @@ const running = computed(() => isJobActive(job));
 const unfinished = computed(() => entry.value && findRestToUndo(entry.value, list.entries));
 /** A resumed job checks its unknown writes again. */
 const notes = computed(() => (job.denials ?? []).concat(job.endedAtMs === null ? [] : (job.unknownWrites ?? [])));
+const canReviewSkipped = computed(
+  () =>
+    job.state === 'done' &&
+    job.work.kind === 'write' &&
+    job.work.reviewed === true &&
+    job.work.plan === undefined &&
+    (job.leftOut['changed'] ?? 0) > 0,
+);
 const hasReport = computed(() => job.counts.leave + job.counts.fail > 0);
 /**
  * Selects the labels for the result counts. An export needs different labels from other jobs, because it writes znodes
@@ -207,6 +216,9 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
       </ErrorNote>
       <JobLocalFiles v-if="job.localFiles" :changes="job.localFiles" />
       <JobWarnings :warnings="job.warnings" :denials="notes" />
+      <NoticeBar v-if="canReviewSkipped" :text="t('jobReview.busy.skipped')">
+        <ReviewConflictsButton :job="job" />
+      </NoticeBar>
       <JobCounterNotes :job="job" />
       <JobConsistencyNotes :job="job" />
       <JobCounts v-if="job.localFiles?.isApplied !== false" v-model:filter="filter" :job="job" :words="labelSet" />

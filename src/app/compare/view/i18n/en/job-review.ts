@@ -24,6 +24,7 @@ export const jobReviewMessages = {
       'Nothing was written, because {n} selected {n|znode has|znodes have} changed in the target: {names}. Writing anyway replaces the newest values, and saves them for the undo.',
     changed:
       '{n} selected {n|znode has|znodes have} changed in the target: {names}. Writing anyway replaces the newest values, and saves them for the undo.',
+    skipped: 'A new review can write the znodes that were modified in the meantime.',
     write: 'Write anyway',
   },
   compareAgain: 'Compare again',

@@ -26,6 +26,7 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
     refused:
       '目标中有 {n} 个所选节点已被修改，因此未写入任何内容：{names}。仍然写入会替换最新的值，并保存这些值以便撤销。',
     changed: '目标中有 {n} 个所选节点已被修改：{names}。仍然写入会替换最新的值，并保存这些值以便撤销。',
+    skipped: '重新检查差异后，可以写入在此期间被修改的节点。',
     write: '仍然写入',
   },
   compareAgain: '重新比较',
