@@ -80,14 +80,6 @@ const running = computed(() => isJobActive(job));
 const unfinished = computed(() => entry.value && findRestToUndo(entry.value, list.entries));
 /** A resumed job checks its unknown writes again. */
 const notes = computed(() => (job.denials ?? []).concat(job.endedAtMs === null ? [] : (job.unknownWrites ?? [])));
-const canReviewSkipped = computed(
-  () =>
-    job.state === 'done' &&
-    job.work.kind === 'write' &&
-    job.work.reviewed === true &&
-    job.work.plan === undefined &&
-    (job.leftOut['changed'] ?? 0) > 0,
-);
 const hasReport = computed(() => job.counts.leave + job.counts.fail > 0);
 /**
  * Selects the labels for the result counts. An export needs different labels from other jobs, because it writes znodes
@@ -96,6 +88,17 @@ const hasReport = computed(() => job.counts.leave + job.counts.fail > 0);
 const labelSet = computed(() => (job.work.kind === 'export' ? 'exported' : 'done'));
 const actions = computed<readonly TransferAction[]>(() => (filter.value === null ? ['leave', 'fail'] : [filter.value]));
 const refresh = computed(() => `${job.state} ${job.counts.leave + job.counts.fail}`);
+
+/** Whether a reviewed job has skipped a znode that had changed. A saved plan would only be refused again. */
+const { result: canReviewSkipped, load: loadSkipped } = useRequest<boolean>();
+async function hasSkippedChange({ jobId, work, state, counts }: TransferJob): Promise<boolean> {
+  const isReviewed = work.kind === 'write' && work.reviewed === true && work.plan === undefined;
+  if (!isReviewed || state !== 'done' || counts.leave === 0) return false;
+
+  const { items } = await jobs.items(jobId, ['leave'], 0, PAGE_SIZE);
+  return items.some(({ reason }) => reason === 'changed');
+}
+watch([() => job.jobId, () => job.state], () => loadSkipped(() => hasSkippedChange(job)), { immediate: true });
 
 /** Why the job could not be resumed. */
 const { failure: resumeFailure, attempt } = useRequest();
