@@ -126,6 +126,20 @@ test.each([
     expect(summarize((await review(options)).rows)).toEqual([row]);
 });
 
+test("a new znode gets its parent's ACL if the job also copies only the value of that parent", async () => {
+  const { simulation, review, readAcl } = await setUp({ '/s/dir': OPEN, '/s/dir/new': OPEN, '/t/dir': PROTECTED });
+  await simulation.run(simulation.other.setData('/s/dir', encodeUtf8('other'), -1));
+  const only = [
+    { path: 'dir', below: false, keepsAcl: true },
+    { path: 'dir/new', below: false },
+  ];
+  const { rows, apply } = await review({ only });
+  expect(summarize(rows)).toEqual(['dir/new create parent']);
+
+  await apply(new Set(['dir', 'dir/new']));
+  expect(['/t/dir', '/t/dir/new'].map(readAcl)).toEqual([PROTECTED, PROTECTED]);
+});
+
 test("the import of another subtree uses the parent's ACL, and a restore or a move the recorded one", async () => {
   const { simulation, review, exportSubtree } = await setUp();
   await exportSubtree('/s');

@@ -1,5 +1,6 @@
 /** What the stages of a copy have found out about one znode. It travels with the znode's pair and its step. */
 
+import type { Acl } from '../model/acl.ts';
 import type { ValueDetails } from '../model/value-details.ts';
 
 export type SettingsRefusal = 'settingsUnreadable' | 'settingsUnwritable';
@@ -13,6 +14,8 @@ export interface ZnodeFindings {
   readonly refusal?: SettingsRefusal | 'changed';
   /** The source's own value, if only some of its settings are copied. */
   readonly wholeSource?: { readonly data: Uint8Array | null };
+  /** The source's own ACL, if a stage has replaced it with the one that the target keeps. */
+  readonly sourceAcl?: readonly Acl[] | null;
   /** Set if the target keeps an ACL with more readers than the source has. */
   readonly isExposed?: true;
   /** The users who may read a new znode by the stated ACL, but not its parent and its siblings. */

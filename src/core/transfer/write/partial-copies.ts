@@ -68,7 +68,8 @@ export function createPartsStage(
 
 export function keepTargetAcl(wanted: NodeRecord, { acl, aclMasked }: NodeRecord): InspectedValue {
   const isExposed = wanted.defaultAcl !== true && wouldExposeValue(wanted, acl);
-  return { source: { ...wanted, acl, aclMasked, defaultAcl: true }, ...(isExposed && { isExposed }) };
+  const source = { ...wanted, acl, aclMasked, defaultAcl: true } as const;
+  return { source, sourceAcl: wanted.acl, ...(isExposed && { isExposed }) };
 }
 
 export const skipUncopiableParts: WriteRule = (step) => {

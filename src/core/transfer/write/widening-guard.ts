@@ -76,11 +76,11 @@ export class WideningGuard {
     const stack = this.#sourceAncestors;
     const lookups: Promise<void>[] = [];
 
-    for (const { path, a, b, plannedAcl } of pairs) {
+    for (const { path, a, b, plannedAcl, findings } of pairs) {
       while (!isInRelativeSubtree(path, stack.at(-1)?.path ?? path)) stack.pop();
       const parent = stack.at(-1);
       const source = asNodeRecord(a);
-      const ownAcl = plannedAcl ?? source?.acl ?? null;
+      const ownAcl = plannedAcl ?? findings?.sourceAcl ?? source?.acl ?? null;
       stack.push({ path, limit: ownAcl === null ? Perms.ALL : getPublicPermsLimit(ownAcl) });
 
       const acl = source?.aclMasked ? source.acl : getStatedAcl(source);
