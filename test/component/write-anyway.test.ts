@@ -7,7 +7,15 @@ import { historyMessages } from '#app/history/view/i18n/en/history.ts';
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { click, fill, isDisabled, selectOption, waitFor, waitForText } from './support/controls.ts';
-import { checkRows, createSides, findRow, listSelected, openComparison, openCopy, waitForPlan } from './support/differences.ts';
+import {
+  checkRows,
+  createSides,
+  findRow,
+  listSelected,
+  openComparison,
+  openCopy,
+  waitForPlan,
+} from './support/differences.ts';
 import { stubComponents } from './support/stubs.ts';
 
 stubComponents({ NodeDiff: { inheritAttrs: false, render: () => null } });
