@@ -58,6 +58,11 @@ function findKeptRows(list: DifferenceRows, next: readonly ReviewRow[], earlier:
   return new Set(next.filter((row) => busy.has(row.path) && fitsTicks(row)).map(({ path }) => path));
 }
 
+/** A busy row that had no tick has not lost one, so it is not reported as skipped. */
+function omitUntickedBusyRows(paths: Set<string>, list: DifferenceRows, next: FinishedPreview, last: FinishedPreview) {
+  return paths.difference(findBusyRows(next.rows, last.rows).difference(list.selected.value));
+}
+
 function useListing(getWork: () => ReviewableJobSpec) {
   const listing = shallowRef<ReviewListing | null>(null);
   /** A long list gets its rows and its ticks before `listing` shows it. */
@@ -111,9 +116,7 @@ function useListing(getWork: () => ReviewableJobSpec) {
       .flat()
       .filter(({ id, path }) => last !== null && list.ticks.value.own.has(id) && !altered.has(path));
     if (isRefresh) for (const path of [...last.changed, ...altered]) cleared.add(path);
-    // A busy row that had no tick has not lost one.
-    const stillUnticked = findBusyRows(isRefresh ? next.rows : [], last?.rows ?? []).difference(ticked);
-    const changed = new Set(isRefresh ? [...last.changed, ...altered.difference(stillUnticked)] : []);
+    const changed = isRefresh ? omitUntickedBusyRows(altered, list, next, last).union(last.changed) : new Set<string>();
 
     const shownRows = listShownRows(next.rows, next.work.kind).toSorted((a, b) =>
       comparePathsNaturally(a.path, b.path),
