@@ -1,9 +1,21 @@
 /** Tests what a review, Compare and an undo offer after another client has changed the target. */
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { h } from 'vue';
+import JobDetail from '#app/activity/view/JobDetail.vue';
 import { historyMessages } from '#app/history/view/i18n/en/history.ts';
+import { useHistoryStore } from '#app/history/view/stores/history.ts';
+import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { click, fill, isDisabled, selectOption, waitFor, waitForText } from './support/controls.ts';
-import { checkRows, createSides, listSelected, openComparison, openCopy, waitForPlan } from './support/differences.ts';
+import {
+  checkRows,
+  createSides,
+  findRow,
+  listSelected,
+  openComparison,
+  openCopy,
+  waitForPlan,
+} from './support/differences.ts';
 import { stubComponents } from './support/stubs.ts';
 
 stubComponents({ NodeDiff: { inheritAttrs: false, render: () => null } });
@@ -15,13 +27,15 @@ test('a refusal keeps the ticks, and Write anyway also covers a row that changes
   const { ensemble, read } = await openCopy({ beat: ['1', '2'], offset: ['3', '4'], other: ['5', '6'] });
   await checkRows('other');
   ensemble.put('/b/beat', '7');
+  ensemble.put('/b/other', '9');
   await click('Copy 2 znodes');
   await waitForText('Nothing was written, because 1 selected znode has changed in the target: /b/beat.');
   expect(listSelected()).toEqual(['beat', 'offset']);
+  expect(findRow('other').text()).toContain('Keep it');
 
   ensemble.put('/b/offset', '8');
   await click('Write anyway');
-  await waitFor(() => expect(['/b/beat', '/b/offset', '/b/other'].map(read)).toEqual(['1', '3', '6']));
+  await waitFor(() => expect(['/b/beat', '/b/offset', '/b/other'].map(read)).toEqual(['1', '3', '9']));
 });
 
 test.each([
@@ -101,6 +115,19 @@ test('a job that is no transaction offers Write anyway for the rows that it has 
   await waitFor(() => expect(read('/b/beat')).toBe('1'));
 });
 
+test('the result of a job that has skipped a busy znode offers a new review', async () => {
+  const large = 'x'.repeat(600_000);
+  const { ensemble, show } = await openCopy({ beat: ['1', '2'], c: [large, ''], d: [large, ''] }, DEVELOPMENT);
+  ensemble.put('/b/beat', '7');
+  await click('Copy 3 znodes');
+  await waitForText('Write anyway');
+
+  const job = useJobsStore().list.find(({ dryRun }) => !dryRun)!;
+  await show(() => h(JobDetail, { job }));
+  await waitForText('A new review can write the znodes');
+  expect(await isDisabled('Review differences…')).toBe(false);
+});
+
 test('Compare offers Write anyway for a row that has changed before it was ticked, unless it was recreated', async () => {
   const { ensemble, read } = await openComparison({ beat: ['1', '2'], offset: ['3', '4'] }, DEVELOPMENT);
   ensemble.put('/b/beat', '7');
@@ -109,7 +136,7 @@ test('Compare offers Write anyway for a row that has changed before it was ticke
   await click('Copy to /b');
   await checkRows('beat', 'offset');
   await waitForText('changed since its row was listed: /b/offset.');
-  expect(await isDisabled('Write anyway')).toBe(true);
+  expect(isOffered()).toBe(false);
 
   await checkRows('offset');
   await click('Write anyway');
@@ -127,8 +154,34 @@ test('Compare does not offer Write anyway for a row that has a new hazard after 
   await waitForText('Atomic');
   ensemble.put('/b/app', 'host=b\nn=2\n');
   await click('Copy 1 znode');
-  await waitForText('changed since its row was listed: /b/app.');
-  expect(isOffered()).toBe(false);
+  await waitForText('Compare again');
+  expect([document.body.textContent.includes('/b/app changed after the preview'), isOffered()]).toEqual([true, false]);
+});
+
+test('if the source changes before Write anyway, Compare shows one notice until it compares again', async () => {
+  const { ensemble } = await openComparison({ beat: ['1', '2'], level: ['3', '4'] }, DEVELOPMENT);
+  const listNotices = () => [...document.querySelectorAll('.notes > *')].map((each) => each.textContent);
+  ensemble.put('/b/beat', '7');
+  await click('Copy to /b');
+  await checkRows('beat', 'level');
+  await waitForText('Write anyway');
+
+  ensemble.put('/a/level', '8');
+  await click('Write anyway');
+  await waitFor(() => expect(listNotices()).toEqual([expect.stringMatching(/source of \/b\/level.*Compare again/)]));
+  await click('Compare again');
+  await waitFor(() => expect(listNotices()).toEqual([]));
+});
+
+test("an undo's button has no count until its preview has loaded", async () => {
+  const { harness, connectionId, showDialog } = await createSides({}, DEVELOPMENT);
+  await harness.call('node.rename', { connectionId, path: '/b', to: '/c' });
+  const query = { profileId: null, path: null, below: true, from: 0, count: 1 };
+  const operation = (await harness.call('history.list', query)).operations[0]!;
+  vi.spyOn(useHistoryStore(), 'previewUndo').mockReturnValue(new Promise(() => undefined));
+
+  await showDialog({ kind: 'undo', connectionId, operation, indexes: null });
+  expect(await isDisabled(/^Undo$/)).toBe(true);
 });
 
 test('an undo with Overwrite stays open after a later write, and offers Write anyway', async () => {

@@ -126,6 +126,20 @@ test.each([
     expect(summarize((await review(options)).rows)).toEqual([row]);
 });
 
+test("a new znode gets its parent's ACL if the job also copies only the value of that parent", async () => {
+  const { simulation, review, readAcl } = await setUp({ '/s/dir': OPEN, '/s/dir/new': OPEN, '/t/dir': PROTECTED });
+  await simulation.run(simulation.other.setData('/s/dir', encodeUtf8('other'), -1));
+  const only = [
+    { path: 'dir', below: false, keepsAcl: true },
+    { path: 'dir/new', below: false },
+  ];
+  const { rows, apply } = await review({ only });
+  expect(summarize(rows)).toEqual(['dir/new create parent']);
+
+  await apply(new Set(['dir', 'dir/new']));
+  expect(['/t/dir', '/t/dir/new'].map(readAcl)).toEqual([PROTECTED, PROTECTED]);
+});
+
 test("the import of another subtree uses the parent's ACL, and a restore or a move the recorded one", async () => {
   const { simulation, review, exportSubtree } = await setUp();
   await exportSubtree('/s');
@@ -150,6 +164,15 @@ test("if the parent's ACL is hidden, the row warns until the user states one", a
   expect(await list(state(OPEN))).toEqual(['new create stated widerThanParent opensParent']);
 
   await (await review(state(HIDDEN))).apply(new Set(['new', 'new/leaf']));
+  expect(['/t/new', '/t/new/leaf'].map(readAcl)).toEqual([HIDDEN, HIDDEN]);
+});
+
+test('a child that inherits a stated ACL with an auth entry is not wider than its parent', async () => {
+  const { review, readAcl } = await setUp({ '/t': HIDDEN, '/s/new/leaf': OPEN });
+  const { rows, apply } = await review({ newAcls: { stated: parseAclList(`${BOB_DIGEST_ID}:cdrwa,auth::cdrw`) } });
+  expect(rows.filter(({ warnings }) => warnings?.includes('widerThanParent'))).toEqual([]);
+
+  await apply(new Set(['new', 'new/leaf']));
   expect(['/t/new', '/t/new/leaf'].map(readAcl)).toEqual([HIDDEN, HIDDEN]);
 });
 

@@ -38,6 +38,7 @@ import JobCounts from '../../jobs/view/JobCounts.vue';
 import JobLocalFiles from '../../jobs/view/JobLocalFiles.vue';
 import ConfirmFileDeletionButton from '../../jobs/view/ConfirmFileDeletionButton.vue';
 import JobProgress from '../../jobs/view/JobProgress.vue';
+import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import JobWarnings from '../../jobs/view/JobWarnings.vue';
 import ReviewConflictsButton from '../../compare/view/review/ReviewConflictsButton.vue';
 import { saveLocalFileOrShowError } from '../../shared/view/base/local-files.ts';
@@ -87,6 +88,17 @@ const hasReport = computed(() => job.counts.leave + job.counts.fail > 0);
 const labelSet = computed(() => (job.work.kind === 'export' ? 'exported' : 'done'));
 const actions = computed<readonly TransferAction[]>(() => (filter.value === null ? ['leave', 'fail'] : [filter.value]));
 const refresh = computed(() => `${job.state} ${job.counts.leave + job.counts.fail}`);
+
+/** Whether a reviewed job has skipped a znode that had changed. A saved plan would only be refused again. */
+const { result: canReviewSkipped, load: loadSkipped } = useRequest<boolean>();
+async function hasSkippedChange({ jobId, work, state, counts }: TransferJob): Promise<boolean> {
+  const isReviewed = work.kind === 'write' && work.reviewed === true && work.plan === undefined;
+  if (!isReviewed || state !== 'done' || counts.leave === 0) return false;
+
+  const { items } = await jobs.items(jobId, ['leave'], 0, PAGE_SIZE);
+  return items.some(({ reason }) => reason === 'changed');
+}
+watch([() => job.jobId, () => job.state], () => loadSkipped(() => hasSkippedChange(job)), { immediate: true });
 
 /** Why the job could not be resumed. */
 const { failure: resumeFailure, attempt } = useRequest();
@@ -207,6 +219,9 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
       </ErrorNote>
       <JobLocalFiles v-if="job.localFiles" :changes="job.localFiles" />
       <JobWarnings :warnings="job.warnings" :denials="notes" />
+      <NoticeBar v-if="canReviewSkipped" :text="t('jobReview.busy.skipped')">
+        <ReviewConflictsButton :job="job" />
+      </NoticeBar>
       <JobCounterNotes :job="job" />
       <JobConsistencyNotes :job="job" />
       <JobCounts v-if="job.localFiles?.isApplied !== false" v-model:filter="filter" :job="job" :words="labelSet" />
