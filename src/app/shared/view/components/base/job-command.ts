@@ -82,7 +82,7 @@ const WRITE_RULES: FieldRules<JobSpec<'write'>> = {
   selectsAll: FORMATTED,
   unselected: MUST_BE_UNSET,
   parts: MUST_BE_UNSET,
-  newAcls: MUST_BE_UNSET,
+  newAcls: (answers) => answers?.fromSource === undefined && answers?.stated === undefined,
   plan: MUST_BE_UNSET,
 };
 
