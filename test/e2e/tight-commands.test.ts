@@ -133,7 +133,7 @@ describeWithPrerequisites(PREREQUISITES, 'on the tight rig', () => {
     await expect.poll(() => traffic.bytesToClient, { timeout: 60_000 }).toBeGreaterThan(3e6);
     await Promise.all([rig.ensemble.server(1).kill(), second.heal()]);
     await rig.ensemble.server(1).start();
-    (await exported).expectOutput(/: done\n[^]*wait until the ensemble can spare/);
+    (await exported).expectOutput(/265 written[^]*wait until the ensemble can spare/);
     expect(rig.ensemble.servers.map(({ running }) => running)).toEqual([true, true, true]);
   });
 });

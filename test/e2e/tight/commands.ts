@@ -8,8 +8,8 @@ export type CommandRow = readonly [command: string, output: RegExp];
 /** The command line. A word in capitals is a placeholder. Rows run in order, and the first one writes EXPORT. */
 export const HEAVY_CLI_ROWS: readonly CommandRow[] = [
   ['export RIG /blobs -o EXPORT', /265 written/],
-  ['export RIG / --exclude jobs --exclude wide -o NEW', /: done/],
-  ['export RIG /solr --consistent -o NEW', /: done/],
+  ['export RIG / --exclude jobs --exclude wide -o NEW', /\d+ written/],
+  ['export RIG /solr --consistent -o NEW', /504 written[^]*consistent at zxid/],
   ['diff RIG /blobs RIG /solr', /model-0023/],
   ['import EXPORT RIG /blobs --policy overwrite --no-acl --dry-run', /265 (identical|unchanged)/],
   ['import CONFIG RIG / --format yaml --dry-run', /\/solr\/collections\/added/],

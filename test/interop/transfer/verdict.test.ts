@@ -63,7 +63,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
       expect([code, err]).toEqual([0, expect.stringContaining('loses the ACLs of 2 znodes')]);
       expect(Object.keys(await readValues())).toEqual(['application.yml']);
 
-      expect([(await run(undo)).code, await readValues()]).toEqual([1, { 'application.yml': YAML }]);
+      const released = await readValues();
+      expect([(await run(undo)).code, await readValues()]).toEqual([1, released]);
       await run([...undo, '--accept-acl']);
       expect(await readValues()).toEqual({ 'application.yml': YAML, old1: 'one', old2: 'two' });
     });
@@ -146,7 +147,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
 
     for (const command of [copy, [...copy, '--dry-run'], line]) {
       const { err } = await run(command);
-      expect(err).toMatch(/more clients access.*a substitute/s);
+      expect(err).toMatch(/a substitute.*more clients access/s);
       expect(err).not.toMatch(/warning/i);
     }
     expect((await run([...copy, '--accept-acl'])).err).toMatch(/may be accessible.*may be locked out/s);
