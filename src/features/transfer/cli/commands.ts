@@ -61,7 +61,7 @@ import {
   parseConflictPolicy,
   parseDiffOperands,
 } from './arguments.ts';
-import { createPlanOptions, listArgumentsForApplying, parsePlanOptions } from './plan-options.ts';
+import { createPlanOptions, parsePlanOptions } from './plan-options.ts';
 import { createAclOption, parseAclOption } from './acl-option.ts';
 import { createPatchOptions, createWritePatchOptions, parseWritePatchOptions } from './patch-options.ts';
 
@@ -107,7 +107,7 @@ export function addTransferCommands(
           options,
         ),
         settings,
-        ...(options.savePlan !== undefined && { argumentsForApplying: listArgumentsForApplying(command, argv) }),
+        ...(options.savePlan !== undefined && { invocation: { argv, options: command.options } }),
       });
     });
   };

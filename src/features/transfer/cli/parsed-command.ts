@@ -1,5 +1,6 @@
 /** The types of a parsed transfer command line. At this stage, no connection or file has been opened. */
 
+import type { Option } from 'commander';
 import type { ExportFormat } from '#core/transfer/api.ts';
 import type { ConfigFileChoice } from '#core/model/config-formats.ts';
 import type { CopyOptions, ExclusionOptions, RemovalOptions, TransferOptions } from '#core/transfer/options.ts';
@@ -172,7 +173,7 @@ export interface TransferCommand {
   /** The content of the task's `plan`. */
   readonly savedPlan?: SavedPlan;
   /** Set if the task saves a plan. */
-  readonly argumentsForApplying?: readonly string[];
+  readonly invocation?: { readonly argv: readonly string[]; readonly options: readonly Option[] };
   /** Set if Zooscope, and not the user, has chosen the task's archive. */
   readonly hasAutomaticArchive?: true;
   /** Set if that archive lacks changes of the interrupted run that the job continues. */

@@ -4,12 +4,10 @@ import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { isAbsolute, join, relative, sep } from 'node:path';
 import { formatPlanFile, isPlanText, listIgnoredFields, parsePlanFile } from '#app/jobs/service/plan-file.ts';
-import { quoteFileArgument } from '#app/shared/cli/shell-quoting.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { HAZARDS } from '#core/model/hazards.ts';
 import { formatIgnoredField } from '#core/model/ignored-fields.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { escapeGlob } from '#core/transfer/exclusions.ts';
@@ -18,6 +16,7 @@ import { PlanRecorder } from '#core/transfer/saved-plan/recorder.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { saveFileSafely } from '#platform/files/save-file.ts';
 import { readTextFile } from '#platform/files/text-files.ts';
+import { describeApplyingCommand } from './applying-command.ts';
 import type { MirrorTask, TransferCommand } from './parsed-command.ts';
 import { loadChangeComparer } from './patch-comparer.ts';
 
@@ -81,31 +80,10 @@ export async function preparePlanTask(task: MirrorTask): Promise<Pick<TransferCo
   return { task: file !== undefined && existsSync(file) ? excludeOwnPlan(task, file) : task };
 }
 
-const ACL_WITH_SECRET = /digest:|auth:[^:]/;
-
 interface SavingContext {
   readonly command: TransferCommand;
   readonly dataDirectory: string;
   readonly stderr: (text: string) => void;
-}
-
-/** Logs are read by more people than a login is, so an `--acl` with a hash or a password is not printed. */
-function describeApplyingCommand(
-  { argumentsForApplying = [] }: TransferCommand,
-  file: string,
-  result: JobResult,
-): string {
-  const [verb = '', ...words] = argumentsForApplying;
-  const isSecretAcl = (word: string, at: number): boolean => words[at - 1] === '--acl' && ACL_WITH_SECRET.test(word);
-  const quote = (word: string): string => (/^[\w.:,/@-]+$/.test(word) ? word : quoteFileArgument(word));
-  const given = words.map((word, at) => (isSecretAcl(word, at) ? 'ACL' : quote(word)));
-
-  const accepting = new Set(result.hazards?.flatMap(({ kind }) => HAZARDS[kind].option ?? []));
-  const added = [...accepting, '--plan', quote(file)];
-  const end = given.includes('--') ? given.indexOf('--') : given.length;
-  const purpose = accepting.size > 0 ? 'Fix the problems and save it again. To accept them instead' : 'To apply it';
-  const intro = `${purpose}, run${words.some(isSecretAcl) ? ' this with your value in place of ACL' : ''}`;
-  return `${intro}:\n  zooscope ${[verb, ...given.toSpliced(end, 0, ...added)].join(' ')}`;
 }
 
 /** Runs the dry run of `--save-plan`. A plan that lacks a needed write is not saved, because it would apply the rest. */
