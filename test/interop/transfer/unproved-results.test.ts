@@ -224,6 +224,18 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
       await expectEveryJobOnce();
     });
 
+    test('of values that are too large to hold reads each of them once', async () => {
+      const values = numbered(30, 'x'.repeat(900_000));
+      await create(values);
+      const proxy = await startFaultProxy({ port: Number(world.address.split(':').at(-1)) });
+      onTestFinished(() => proxy.close());
+
+      const { code, err } = await copyFrom(`127.0.0.1:${proxy.port}`);
+      expect(code, err).toBe(0);
+      expect((await listTarget()).toSorted()).toEqual(Object.keys(values).toSorted());
+      expect(proxy.counters().bytesToClient).toBeLessThan(31 * 900_000);
+    });
+
     test('by a saved plan does not depend on the znodes that the plan does not list', async () => {
       await create({ url: 'db-7' });
       const address = await openDistantLink();

@@ -30,6 +30,8 @@ export class CopySourceWatch {
   #source: NodeRecordSource | undefined;
   #walks = 0;
   #held: HeldWalk | null = null;
+  /** A walk that has turned out too large to hold. The next pass continues it, so that no value is read twice. */
+  #begun: Batches | null = null;
   #changedPlans = 0;
 
   private constructor(run: TransferJobRun, from: LiveSubtreeRef, watch: SubtreeWatch) {
@@ -61,8 +63,13 @@ export class CopySourceWatch {
     changes.startZxid ??= opened.syncedZxid ?? null;
 
     const source = (this.#source = opened.source);
-    const read: NodeRecordSource['read'] = (...range) =>
-      this.#held?.read(...range) ?? this.#observeWalk(source.read(...range));
+    const read: NodeRecordSource['read'] = (after, within) => {
+      if (this.#held !== null) return this.#held.read(after, within);
+
+      const begun = after === null && within === undefined ? this.#begun : null;
+      this.#begun = null;
+      return begun ?? this.#observeWalk(source.read(after, within));
+    };
     return { ...opened, source: { ...source, read } };
   }
 
@@ -83,7 +90,7 @@ export class CopySourceWatch {
 
   /** Forgets the earlier walks. Call it before a pass that uses none of their results. */
   async restart(): Promise<void> {
-    if (this.#walks === 0 || this.#held !== null) return;
+    if (this.#walks === 0 || this.#held !== null || this.#begun !== null) return;
 
     this.#walks = 0;
     this.#run.zxidBefore = await this.#watch.restartWalk();
@@ -106,7 +113,8 @@ export class CopySourceWatch {
   async #hold(maxBytes: number): Promise<void> {
     await this.restart();
     const walk = await this.#readWalk(maxBytes);
-    if (walk === null || !(await this.#settle(walk))) return this.restart();
+    if (walk === null) return;
+    if (!(await this.#settle(walk))) return this.restart();
 
     this.#held = walk;
     this.stop();
@@ -118,13 +126,18 @@ export class CopySourceWatch {
     const walk = new HeldWalk();
     this.#run.begin('checking', this.#watch.nodesTotal);
 
-    for await (const batch of this.#observeWalk(this.#source.read(null))) {
-      for (const { path } of batch) {
+    // A `for await` loop would close the walk when it returns early.
+    const batches = this.#observeWalk(this.#source.read(null));
+    for (let next = await batches.next(); next.done !== true; next = await batches.next()) {
+      for (const { path } of next.value) {
         if (!this.#run.canStepImmediately()) await this.#run.step();
         this.#run.count(path, 0);
       }
-      walk.add(batch);
-      if (walk.estimatedBytes > maxBytes) return null;
+      walk.add(next.value);
+      if (walk.estimatedBytes <= maxBytes) continue;
+
+      this.#begun = concatenate(walk.read(null), batches);
+      return null;
     }
     return walk;
   }
@@ -150,7 +163,7 @@ export class CopySourceWatch {
     };
   }
 
-  async *#observeWalk(batches: Batches): Batches {
+  async *#observeWalk(batches: Batches): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[], void> {
     const { changes } = this.#watch;
     if (this.#walks++ > 0) changes.beginAnotherWalk();
 
@@ -160,6 +173,11 @@ export class CopySourceWatch {
       yield entries;
     }
   }
+}
+
+async function* concatenate(first: Batches, rest: Batches): Batches {
+  yield* first;
+  yield* rest;
 }
 
 /** The walker marks the changes since the job's start, but those before a restart no longer matter. */
