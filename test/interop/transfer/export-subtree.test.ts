@@ -37,6 +37,22 @@ describeWithPrerequisites(['java', 'zookeeper'], 'an export of an ancestor of th
     expect(await readValues()).toEqual({ ...CHANGED, 'state/offset': 'old' });
   });
 
+  test('gets a command from --save-plan that can be run', async () => {
+    const file = await exportAndChange();
+    const { err } = await run([
+      'import',
+      file,
+      ...at('/state'),
+      ...OVERWRITE,
+      '--save-plan',
+      join(world.home, 'a.plan'),
+    ]);
+
+    const printed = /^ {2}zooscope (import .*)$/m.exec(err)![1]!;
+    expect((await run(printed.split(' '))).code).toBe(0);
+    expect(await readValues()).toHaveProperty(['state/state/offset'], 'old');
+  });
+
   test.each(Object.entries(ROUTES))('is nested by the %s with --subpath /, and at a new path', async (_, importAt) => {
     const file = await exportAndChange();
 

@@ -32,7 +32,8 @@ export function describeApplyingCommand({ invocation }: TransferCommand, file: s
   const given = words.map((word, at) => (isSecretAcl(word, at) ? 'ACL' : quote(word)));
 
   const accepting = new Set(result.hazards?.flatMap(({ kind }) => HAZARDS[kind].option ?? []));
-  const added = [...accepting, '--plan', quote(file)];
+  const acceptingWords = [...accepting].flatMap((option) => (option === '--subpath' ? [option, '/'] : option));
+  const added = [...acceptingWords, '--plan', quote(file)];
   const end = given.includes('--') ? given.indexOf('--') : given.length;
   const purpose = accepting.size > 0 ? 'Fix the problems and save it again. To accept them instead' : 'To apply it';
   const intro = `${purpose}, run${words.some(isSecretAcl) ? ' this with your value in place of ACL' : ''}`;
