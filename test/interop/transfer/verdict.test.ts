@@ -384,9 +384,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the verdict on a chan
     test.each([
       ['-N', false],
       ['-n', true],
-    ])('below the quota %s is atomic: %s', async (flag, isAtomic) => {
+    ])('that exceeds the quota %s is atomic: %s', async (flag, isAtomic) => {
       await create({ a: '', 'a/kept': '' });
-      expect((await run(['sh', world.address, '-c', `setquota ${flag} 100 ${path('a')}`])).code).toBe(0);
+      expect((await run(['sh', world.address, '-c', `setquota ${flag} 3 ${path('a')}`])).code).toBe(0);
       expect(getEnd(await runJson(importFiles({ 'a/b': '', 'a/c': '' }))).atomic).toBe(isAtomic);
       expect(getEnd(await runJson(importFiles({ b: '', c: '' }))).atomic).toBe(true);
 

@@ -90,6 +90,17 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a small change', () => {
       expect(await listImports()).toEqual([]);
     });
 
+    test.each(['-N 7', '-B 100000'])('is one transaction if it stays within %s', async (limit) => {
+      await run(['sh', world.address, '-c', `setquota ${limit} ${world.root}`]);
+
+      const { code, out } = await run(importFiles(numbered(6, 'x')));
+      expect([code, out, await readValues()]).toEqual([
+        0,
+        expect.stringContaining('in one transaction'),
+        numbered(6, 'x'),
+      ]);
+    });
+
     test('undoes new znodes that would exceed it only together', async () => {
       await run(['sh', world.address, '-c', `setquota -N 4 ${world.root}`]);
 

@@ -3,7 +3,7 @@
 import { toServerPathWithChroot } from '../../client/chroot.ts';
 import { findMultiObstacle, getMaxMultiBytes, type Atomicity, type MeasuredWrite } from '../../model/atomicity.ts';
 import { isKeeperError } from '../../model/errors.ts';
-import { getQuotaLimitsPath, parseQuota, QUOTA_ROOT } from '../../model/quota-nodes.ts';
+import { getQuotaLimitsPath, getQuotaStatsPath, parseQuota, QUOTA_ROOT } from '../../model/quota-nodes.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import { joinPath, listPathsFromRoot } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef } from '../api.ts';
@@ -14,11 +14,18 @@ import { estimateMultiBytes } from './review.ts';
 import type { StepReader } from './show-steps.ts';
 import { isWrite } from './step.ts';
 
-const HARD_LIMITS = ['countHardLimit', 'byteHardLimit'];
 /** A job keeps the values that it replaces in memory, so that it can restore them at a hard quota. */
 const MAX_REPLACED_BYTES = 64 * 1024 * 1024;
 /** Quotas are stored by their paths on the server, and also bind a session with a chroot. */
 const ON_SERVER = { ignoresChroot: true } as const;
+
+/** The most that a job can add to the usage of a quota. */
+interface Growth {
+  /** The written znodes and their ancestors, by their paths on the server. */
+  readonly paths: ReadonlySet<string>;
+  readonly count: number;
+  readonly bytes: number;
+}
 
 export class AtomicityCheck {
   readonly #run: TransferJobRun;
@@ -74,7 +81,9 @@ export class AtomicityCheck {
 
     const grown = this.#writes.filter(({ action }) => action !== 'remove');
     const paths = new Set(grown.flatMap(({ path }) => listPathsFromRoot(toAbsolutePath(this.#serverRoot, path))));
-    if (!(await hasHardQuota(endpoint, paths, '/').catch(assumeHardQuota))) return 'atomic';
+    const count = grown.filter(({ action }) => action === 'create').length;
+    const bytes = grown.reduce((sum, { review }) => sum + (review?.multiBytes ?? 0), 0);
+    if (!(await mayExceedHardQuota(endpoint, { paths, count, bytes }, '/').catch(assumeHardQuota))) return 'atomic';
     return this.#replacedBytes > MAX_REPLACED_BYTES ? 'size' : 'quota';
   }
 }
@@ -84,26 +93,36 @@ async function hasAnyQuota(endpoint: TransferEnsembleConnection): Promise<boolea
   return stat !== null && stat.numChildren > 0;
 }
 
-/** Follows the tree of quotas from `path` down, along the given paths. */
-async function hasHardQuota(
+/** Follows the tree of quotas from `path` down, along the paths that grow. */
+async function mayExceedHardQuota(
   endpoint: TransferEnsembleConnection,
-  paths: ReadonlySet<string>,
+  growth: Growth,
   path: string,
 ): Promise<boolean> {
   const quotaPath = path === '/' ? QUOTA_ROOT : QUOTA_ROOT + path;
   const { children: names } = await endpoint.read((client) => client.getChildren(quotaPath, ON_SERVER));
   const limitsPath = getQuotaLimitsPath(path);
-  if (names.some((name) => joinPath(quotaPath, name) === limitsPath) && (await isHardLimit(endpoint, limitsPath)))
+  if (names.some((name) => joinPath(quotaPath, name) === limitsPath) && (await mayExceedLimits(endpoint, growth, path)))
     return true;
 
-  const children = names.map((name) => joinPath(path, name)).filter((child) => paths.has(child));
-  const found = await Promise.all(children.map((child) => hasHardQuota(endpoint, paths, child)));
+  const children = names.map((name) => joinPath(path, name)).filter((child) => growth.paths.has(child));
+  const found = await Promise.all(children.map((child) => mayExceedHardQuota(endpoint, growth, child)));
   return found.includes(true);
 }
 
-async function isHardLimit(endpoint: TransferEnsembleConnection, limitsPath: string): Promise<boolean> {
-  const limits = parseQuota((await endpoint.read((client) => client.getData(limitsPath, ON_SERVER))).data);
-  return HARD_LIMITS.some((name) => (limits.get(name) ?? -1) >= 0);
+async function mayExceedLimits(endpoint: TransferEnsembleConnection, growth: Growth, path: string): Promise<boolean> {
+  const read = async (nodePath: string) =>
+    parseQuota((await endpoint.read((client) => client.getData(nodePath, ON_SERVER))).data);
+
+  const limits = await read(getQuotaLimitsPath(path));
+  const countLimit = limits.get('countHardLimit') ?? -1;
+  const byteLimit = limits.get('byteHardLimit') ?? -1;
+  if (countLimit < 0 && byteLimit < 0) return false;
+
+  const usage = await read(getQuotaStatsPath(path));
+  const mayExceed = (limit: number, name: 'count' | 'bytes'): boolean =>
+    limit >= 0 && (usage.get(name) ?? Infinity) + growth[name] > limit;
+  return mayExceed(countLimit, 'count') || mayExceed(byteLimit, 'bytes');
 }
 
 /** A quota that cannot be read, or that changes meanwhile, may be a hard one. */
