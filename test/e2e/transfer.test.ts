@@ -93,7 +93,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     ).setFiles({ name: 'away.jsonl.gz', mimeType: 'application/gzip', buffer: readFileSync(downloadPath) });
     await importDialog.getByText(/^Zooscope export, /).waitFor();
     expect(await importDialog.getByLabel('File on this machine').inputValue()).toBe(
-      join(app.home, 'exports', 'away-2.jsonl.gz'),
+      join(app.home, 'exports', 'away-upload-2.jsonl.gz'),
     );
     // The import path defaults to the path that was exported, and not to the selected znode. The user can switch
     // between the two.

@@ -4,7 +4,7 @@ import type { TimeSlicedTask } from '../tasks/time-slicer.ts';
 import { readSettings, type Settings, type SettingsProblem } from '../values/fields/read-settings.ts';
 import { selectFields, type SelectedField } from '../values/fields/select-fields.ts';
 import { listFieldConditions, type NodeFilter } from './filter.ts';
-import type { JsonPath } from './json-path.ts';
+import type { SettingAddress } from '../model/setting-address.ts';
 import type { TextRange } from './text-pattern.ts';
 
 export interface FoundField extends TextRange {
@@ -35,8 +35,8 @@ const decodeEscapes = (text: string): string =>
  * Returns a pattern that a text must contain to have a field at the path. `localhost` is not the name `host`, except in
  * binary data, where a letter may be a length.
  */
-function createNamePattern(path: JsonPath, isBinary: boolean): RegExp {
-  const names = path.map(({ key }) => key).filter((key) => typeof key === 'string');
+function createNamePattern(path: SettingAddress, isBinary: boolean): RegExp {
+  const names = path.flatMap(({ key, isItem }) => (typeof key === 'string' && !isItem ? key : []));
   const name = names.findLast((each) => !/^\d+$/.test(each)) ?? '';
   const run = SIMPLE_RUN.exec(name)?.[0];
   if (run === undefined) return /[^]/;
@@ -60,12 +60,12 @@ export const createFieldMatcher = (filter: NodeFilter): FieldMatcher | undefined
   listFieldConditions(filter, 'field').length === 0 ? undefined : new FieldMatcher();
 
 export class FieldMatcher {
-  readonly #namePatterns = new Map<JsonPath, RegExp>();
+  readonly #namePatterns = new Map<SettingAddress, RegExp>();
   /** Several terms and the excerpt of a hit examine the same value, one after another. */
   #last: { readonly path: string; readonly text: string; readonly settings: Settings | SettingsProblem } | null = null;
 
   /** Returns null if the value may have such a field, but is binary, cannot be parsed or is too large. */
-  *find(path: JsonPath, subject: FieldSubject): TimeSlicedTask<FoundField[] | null> {
+  *find(path: SettingAddress, subject: FieldSubject): TimeSlicedTask<FoundField[] | null> {
     const { text, binary } = subject;
     if (binary === 'unknown') return createNamePattern(path, true).test(text) ? null : [];
     if (!this.#mayContainName(path, text)) return [];
@@ -94,7 +94,7 @@ export class FieldMatcher {
     return settings;
   }
 
-  #mayContainName(path: JsonPath, text: string): boolean {
+  #mayContainName(path: SettingAddress, text: string): boolean {
     const pattern = this.#namePatterns.get(path) ?? createNamePattern(path, false);
     this.#namePatterns.set(path, pattern);
     return pattern.test(text) || (text.includes('\\') && pattern.test(decodeEscapes(text)));

@@ -1,7 +1,7 @@
 /** Defines the syntax tree of a filter, which selects znodes. docs/reference/filter.md describes the language. */
 
 import type { TypedTime } from './parse-time.ts';
-import type { JsonPath } from './json-path.ts';
+import type { SettingAddress } from '../model/setting-address.ts';
 import type { TextPattern } from './text-pattern.ts';
 
 /** The keywords that start a condition, each with an example. Autocompletion suggests them in this order. */
@@ -44,7 +44,7 @@ export interface FieldCondition {
   readonly on: 'field';
   /** `value $…` reads only JSON. `field $…` also reads YAML and properties. */
   readonly keyword: 'value' | 'field';
-  readonly path: JsonPath;
+  readonly path: SettingAddress;
   /** Null if the field only has to exist. */
   readonly test: TextPattern | NumericComparison | null;
 }

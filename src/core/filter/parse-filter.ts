@@ -24,7 +24,7 @@ import {
   type FilterKeyword,
 } from './filter.ts';
 import { parseTypedTime, type TypedTime } from './parse-time.ts';
-import { parseJsonPath } from './json-path.ts';
+import { parseAddress } from '../model/setting-address.ts';
 import { FilterProblem, type ExpectedFilterToken } from './syntax-error.ts';
 import {
   createContainsPattern,
@@ -268,7 +268,7 @@ class Parser {
   }
 
   #parseField(keyword: FieldCondition['keyword']): FieldCondition {
-    const path = this.#read('jsonPath', parseJsonPath);
+    const path = this.#read('jsonPath', parseAddress);
     if (this.#peek(['>', '>=', '<', '<=']))
       return { on: 'field', keyword, path, test: this.#parseComparison('number', COUNT_UNITS) };
     return { on: 'field', keyword, path, test: this.#atConditionEnd ? null : this.#parsePattern('value') };

@@ -33,6 +33,7 @@ export const hazardMessages = defineMessages('hazard', {
   writesIgnoredField: 'An ignored setting cannot be left as the target has it in {n} {n|znode|znodes}: {paths}.',
   erasesData:
     'The data of {n} {n|znode is erased, because its folder has|znodes is erased, because their folders have} no zknode.data: {paths}.',
+  unmatchedField: '{n} ignored {n|field matches|fields match} no setting that the job has read: {paths}.',
   unmatchedExclusion: '{n} {n|exclusion matches|exclusions match} no znode: {paths}.',
   leftoverItem:
     "{n} {n|znode is|znodes are} no longer in the file's lists. Applications can still read any that you keep: {paths}.",
@@ -123,6 +124,7 @@ export const hazardLabels = defineMessages('hazardLabel', {
   changesMarked: 'affects a marked setting',
   writesIgnoredField: 'affects an ignored setting',
   erasesData: 'erases the data',
+  unmatchedField: 'matches no setting',
   unmatchedExclusion: 'matches no znode',
   leftoverItem: 'no longer in the list',
   privateField: 'private field',
@@ -194,7 +196,7 @@ export const hazardAdvice = defineMessages('hazardAdvice', {
   keptByNumber: 'To delete more, narrow --where and omit --keep-newest.',
   replacesSecret: 'Exclude those znodes or restore their secrets in the source, or use --accept-placeholders.',
   writesIgnoredField:
-    'Give the target its own value first, narrow --ignore-field to the znodes that it is meant for, or use --accept-ignored-fields.',
+    'Give the target its own value first, correct --ignore-field or narrow it to the znodes that it is meant for, or use --accept-ignored-fields.',
   backupGaps: 'Copy a subtree that the backup has completely, or use --keep-going to keep the znodes that it may lack.',
   incompleteBackup: 'To restore it anyway, use --accept-incomplete.',
   nestsExport: 'Use --subpath {subpath} to import only that subtree, or --subpath / to import the whole file there.',

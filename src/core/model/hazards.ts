@@ -95,6 +95,7 @@ const RULES = {
   erasesData: { effect: 'informs', needsSelection: true },
   changesMarked: { effect: 'informs', needsSelection: true },
   writesIgnoredField: { effect: 'stops', option: '--accept-ignored-fields', needsSelection: true },
+  unmatchedField: { effect: 'informs', ignoresQuiet: true },
   unmatchedExclusion: INFORMS,
   keptAsTyped: INFORMS,
   leftoverItem: INFORMS,

@@ -1,12 +1,20 @@
 /** Defines the settings that a comparison expects to differ: the window's marks, and `--ignore-field [ZNODE:]KEY`. */
 
 import { getRelativeParent } from './relative-path.ts';
+import { KEY_STEP, relateKey, splitKey, type KeyPart } from './setting-address.ts';
 
 export interface IgnoredField {
   /** The path relative to the compared subtrees, or null for every znode. It may contain `ANY_ZNODES`. */
   readonly znode: string | null;
-  /** The key as a comparison lists it. `*` stands for one step, or at the end for all remaining steps. */
+  /** An address, or a key as a comparison lists it. `*` stands for one step, or at the end for all remaining steps. */
   readonly key: string;
+  /** Set for a mark that was made while only one side had the key or the znode. It also accepts that. */
+  readonly isOneSided?: true | undefined;
+}
+
+export interface Protection {
+  readonly field: IgnoredField;
+  readonly parts: readonly KeyPart[];
 }
 
 /** This key covers every setting of a znode, and also a value that has no settings. */
@@ -15,19 +23,14 @@ export const ANY_KEY = '*';
 /** As the last step of a znode's path, this stands for a whole subtree. Before it, it stands for any ancestors. */
 export const ANY_ZNODES = '**';
 
-/** Matches one step of a key such as `routes[id=a.b].uri`: a name, or a part in brackets. */
-export const KEY_STEP = /\[(?:"(?:[^"\\]|\\.)*"|[^[\]"])*\]|[^.[\]]+/g;
 /** Matches a colon, and the parts of an argument in which one separates nothing. */
 const COLON = /\[(?:"(?:[^"\\]|\\.)*"|[^[\]"])*\]|\\:|:/g;
-
-const splitKey = (key: string): string[] => key.replace(/^\$\.?(?=\[)|^\$\./, '').match(KEY_STEP) ?? [];
-const isWildcard = (step: string | undefined): boolean => step === '*' || step === '[*]';
 
 /** Parses `[ZNODE:]KEY`. Returns null if a part is empty. A key writes its own colons as `\:`. */
 export function parseIgnoredField(text: string): IgnoredField | null {
   const colon = Array.from(text.matchAll(COLON)).findLast(([token]) => token === ':')?.index ?? -1;
   const key = text.slice(colon + 1).replace(COLON, (token) => (token === '\\:' ? ':' : token));
-  if (colon === 0 || splitKey(key).length === 0) return null;
+  if (colon === 0 || key.match(KEY_STEP) === null) return null;
 
   return { znode: colon === -1 ? null : text.slice(0, colon).replace(/^\/|\/$/g, ''), key };
 }
@@ -47,29 +50,6 @@ export function addRelativeZnodes(fields: readonly IgnoredField[], roots: readon
   return [...fields, ...relative];
 }
 
-function matchesSteps(pattern: readonly string[], steps: readonly string[]): boolean {
-  const fits = isWildcard(pattern.at(-1)) ? steps.length >= pattern.length : steps.length === pattern.length;
-  return fits && pattern.every((step, at) => isWildcard(step) || step === steps[at]);
-}
-
-/** Says whether a mark covers a setting or its parent, is inside the setting's map or list, or is elsewhere. */
-export function relateKeys(markedKey: string, key: string): 'covers' | 'inside' | 'apart' {
-  const pattern = splitKey(markedKey);
-  const steps = key === '$' ? [] : splitKey(key);
-  const sharesStart = pattern.slice(0, steps.length).every((step, at) => isWildcard(step) || step === steps[at]);
-  if (!sharesStart) return 'apart';
-  return markedKey === ANY_KEY || markedKey === key || pattern.length <= steps.length ? 'covers' : 'inside';
-}
-
-/** Returns the names by which a key's steps appear in a text: `routes`, `shop` and `uri` for `routes[id=shop].uri`. */
-export function listKeyNames(key: string): string[] {
-  return splitKey(key)
-    .filter((step) => !isWildcard(step) && !/^(?:\[\d+\]|\$)$/.test(step))
-    .map((step) => (step.startsWith('[') ? step.replace(/^\[(?:"|.*=)?|"?\]$/g, '') : step));
-}
-
-export const findLastName = (key: string): string => listKeyNames(key).at(-1) ?? '';
-
 /** Returns the paths with `ANY_ZNODES` that match a znode. */
 function listZnodePatterns(znode: string): string[] {
   const name = znode.slice(znode.lastIndexOf('/') + 1);
@@ -84,53 +64,60 @@ function listZnodePatterns(znode: string): string[] {
 /** A differing setting. A side is null if it lacks the key. */
 interface ComparedSetting {
   readonly key: string;
+  readonly namedKey?: string | undefined;
   readonly a: unknown;
   readonly b: unknown;
+  readonly unmasked?: { readonly key: string } | undefined;
 }
 
 export class IgnoredFieldMatcher {
   readonly isEmpty: boolean;
   readonly #hasPatterns: boolean;
-  readonly #byZnode = new Map<string | null, { readonly field: IgnoredField; readonly steps: readonly string[] }[]>();
+  readonly #byZnode: ReadonlyMap<string | null, readonly Protection[]>;
 
   constructor(fields: readonly IgnoredField[]) {
     this.isEmpty = fields.length === 0;
     this.#hasPatterns = fields.some(({ znode }) => znode?.includes(ANY_ZNODES));
-    for (const field of fields) {
-      const others = this.#byZnode.get(field.znode) ?? [];
-      others.push({ field, steps: splitKey(field.key) });
-      this.#byZnode.set(field.znode, others);
-    }
+    const protections = fields.map((field) => ({ field, parts: splitKey(field.key) }));
+    this.#byZnode = Map.groupBy(protections, ({ field }) => field.znode);
   }
 
-  appliesTo(znode: string): boolean {
-    return this.#listCandidates(znode).length > 0;
-  }
-
-  /** Returns the fields of a znode, whatever their keys. */
-  listAll(znode: string): IgnoredField[] {
-    return this.#listCandidates(znode).map(({ field }) => field);
-  }
-
-  #listCandidates(znode: string) {
+  /** Returns the protections that apply to the value of a znode, whatever their keys. */
+  listAll(znode: string): Protection[] {
     const paths = [null, znode, ...(this.#hasPatterns ? listZnodePatterns(znode) : [])];
-    return paths.flatMap((path) => this.#byZnode.get(path) ?? []);
+    return paths.flatMap((path) => this.listOwn(path));
   }
 
-  /** Returns the fields that cover a key. `ANY_KEY` asks for those that cover the whole value. */
-  list(znode: string, key: string): IgnoredField[] {
-    const candidates = this.#listCandidates(znode);
-    if (candidates.length === 0) return [];
-
-    const steps = splitKey(key);
-    const covers = ({ field, steps: pattern }: (typeof candidates)[number]): boolean =>
-      field.key === ANY_KEY || (key !== ANY_KEY && matchesSteps(pattern, steps));
-    return candidates.filter(covers).map(({ field }) => field);
+  /** Returns the protections that name exactly this znode. */
+  listOwn(znode: string | null): readonly Protection[] {
+    return this.#byZnode.get(znode) ?? [];
   }
 
-  /** A missing key is never covered. */
-  coversSetting(znode: string, { key, a, b }: ComparedSetting): boolean {
-    return a !== null && b !== null && this.list(znode, key).length > 0;
+  /** The paths that the protections name. They may contain `ANY_ZNODES`. */
+  get znodes(): string[] {
+    return [...this.#byZnode.keys()].filter((znode) => znode !== null);
+  }
+
+  /** Returns the fields that cover the whole value of a znode. One that only one side has needs a mark of that kind. */
+  listForValue(znode: string, isOneSided = false): IgnoredField[] {
+    const fields = this.listAll(znode).map(({ field }) => field);
+    return fields.filter((field) => field.key === ANY_KEY && (field.isOneSided === true || !isOneSided));
+  }
+
+  /** Returns the fields that accept the difference of a setting. */
+  listForSetting(znode: string, setting: ComparedSetting): IgnoredField[] {
+    const isOneSided = setting.a === null || setting.b === null;
+    const protections = this.listAll(znode).filter(({ field }) => field.isOneSided === true || !isOneSided);
+    if (protections.length === 0) return [];
+
+    const keys = [setting.unmasked?.key ?? setting.key, setting.namedKey ?? []].flat().map(splitKey);
+    return protections
+      .filter(({ field, parts }) => field.key === ANY_KEY || keys.some((key) => relateKey(parts, key) === 'exact'))
+      .map(({ field }) => field);
+  }
+
+  coversSetting(znode: string, setting: ComparedSetting): boolean {
+    return this.listForSetting(znode, setting).length > 0;
   }
 
   /**
@@ -139,7 +126,7 @@ export class IgnoredFieldMatcher {
    * @param settings The differing settings, or undefined if the values cannot be compared by setting.
    */
   coversValue(znode: string, settings: readonly ComparedSetting[] | undefined): boolean {
-    if (settings === undefined) return this.list(znode, ANY_KEY).length > 0;
+    if (settings === undefined) return this.listForValue(znode).length > 0;
     return !this.isEmpty && settings.every((setting) => this.coversSetting(znode, setting));
   }
 }

@@ -24,26 +24,29 @@ function findScope(marked: RootPair, roots: RootPair): string | null {
 }
 
 /** Returns what a mark of the subtrees `marked` means for the subtrees `roots`. Both pairs have the same order. */
-export function rebaseMark({ znode, key }: IgnoredField, marked: RootPair, roots: RootPair): IgnoredField[] {
+export const rebaseMark = (mark: IgnoredField, marked: RootPair, roots: RootPair): IgnoredField[] =>
+  rebaseZnode(mark.znode, marked, roots).map((znode) => ({ ...mark, znode }));
+
+function rebaseZnode(znode: string | null, marked: RootPair, roots: RootPair): (string | null)[] {
   const scope = findScope(marked, roots);
   if (scope === null) return [];
-  if (znode === null) return [{ znode: scope === '' ? null : join(scope, ANY_ZNODES), key }];
+  if (znode === null) return [scope === '' ? null : join(scope, ANY_ZNODES)];
 
   const sides = ([0, 1] as const).map((side) => ({ root: marked[side], top: toAbsolutePath(roots[side], scope) }));
   if (znode.startsWith(`${ANY_ZNODES}/`)) {
     const namesTop = sides.some(({ top }) => znode === join(ANY_ZNODES, getZnodeName(top)));
-    return [{ znode: join(scope, znode), key }, ...(namesTop ? [{ znode: scope, key }] : [])];
+    return [join(scope, znode), ...(namesTop ? [scope] : [])];
   }
 
   const paths = sides.flatMap(({ root, top }) => {
     const path = toAbsolutePath(root, znode);
     return isInSubtree(path, top) ? join(scope, toRelativePath(top, path)) : [];
   });
-  return [...new Set(paths)].map((path) => ({ znode: path, key }));
+  return [...new Set(paths)];
 }
 
 /** Moves a mark below the relative path `parent`. */
-export const nestMark = ({ znode, key }: IgnoredField, parent: string): IgnoredField => ({
-  znode: join(parent, znode ?? ANY_ZNODES),
-  key,
+export const nestMark = (mark: IgnoredField, parent: string): IgnoredField => ({
+  ...mark,
+  znode: join(parent, mark.znode ?? ANY_ZNODES),
 });

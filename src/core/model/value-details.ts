@@ -15,6 +15,8 @@ export interface ListedSetting extends SettingTexts {
   readonly secretDiffers?: true | undefined;
   /** Selects the setting for a copy. Only the window gets it, because it can contain a secret. */
   readonly id?: string | undefined;
+  /** The key with names in place of its indexes, as a mark stores it. Only the window gets it. */
+  readonly namedKey?: string | undefined;
   /** Only the window gets it, and only if something is masked. */
   readonly unmasked?: SettingTexts | undefined;
 }

@@ -5,6 +5,12 @@ import type { ValueDetails } from '../model/value-details.ts';
 
 export type SettingsRefusal = 'settingsUnreadable' | 'settingsUnwritable';
 
+/** An `--ignore-field` that has not matched so far, and the one that would protect a changed setting. */
+export interface NearMiss {
+  readonly argument: string;
+  readonly suggestion: string;
+}
+
 export interface ZnodeFindings {
   /** What differs inside the value, for a review. Here `a` is the source. */
   readonly values?: ValueDetails;
@@ -21,7 +27,8 @@ export interface ZnodeFindings {
   /** The users who may read a new znode by the stated ACL, but not its parent and its siblings. */
   readonly excludedReaders?: readonly string[];
   /** The state of the target whose ignored settings are kept, and the ignored keys that could not be kept. */
-  readonly ignored?: { readonly version: string; readonly keys: string };
+  readonly ignored?: { readonly version: string; readonly keys: string; readonly keepsZnode?: true | undefined };
+  readonly nearMisses?: readonly NearMiss[];
   /** Set if the target already has everything that a saved plan shows as new. */
   readonly hasPlannedResult?: true;
 }

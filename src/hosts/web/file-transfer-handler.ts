@@ -13,6 +13,7 @@ import { pipeline } from 'node:stream/promises';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { serviceMessages } from '../../core/messages/service.ts';
 import { UsageError } from '../../core/model/errors.ts';
+import { numberUpload } from '../../core/model/upload-names.ts';
 import { toFileError } from '../../platform/files/file-error.ts';
 import { renameWithRetry } from '../../platform/files/rename.ts';
 import { isWindowsDeviceName, isInsideFolder } from '../../platform/files/windows-names.ts';
@@ -103,9 +104,8 @@ export class BrowserFileTransferHandler {
 
   /** Gives an uploaded file the requested name, with a number appended if that name is in use. */
   async #moveToUniqueName(temporaryFile: string, wanted: string): Promise<string> {
-    const [, stem = wanted, extension = ''] = /^(.+?)((?:\.[a-z]{1,5}){0,2})$/i.exec(wanted) ?? [];
     for (let at = 1; at <= MAX_NAME_ATTEMPTS; at++) {
-      const file = join(this.#folder, `${stem}${at === 1 ? '' : `-${at}`}${extension}`);
+      const file = join(this.#folder, numberUpload(wanted, at));
       try {
         await link(temporaryFile, file);
         return file;

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { createSeededRandom } from '#core/base/random.ts';
-import { parseJsonPath } from '#core/filter/json-path.ts';
+import { parseAddress } from '#core/model/setting-address.ts';
 import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
 import { replaceScalar } from '#core/values/fields/single-field.ts';
 import { createSettingsPair } from '../../support/random-settings.ts';
@@ -49,7 +49,7 @@ describeWithPrerequisites(['java', 'maven'], 'an application', () => {
     const cases = TEMPLATES.flatMap(([syntax, template, key]) =>
       // An empty field has the empty value already, so nothing would be written.
       VALUES.filter((value) => value !== '' || !template.endsWith(':')).map((value) => {
-        const task = replaceScalar(template, parseJsonPath(key)!, value, { name: `app.${syntax}` });
+        const task = replaceScalar(template, parseAddress(key)!, value, { name: `app.${syntax}` });
         const result = runSlicedTaskWithoutPausing(task);
         return { syntax, key, value, text: 'text' in result ? result.text : `refused: ${result.reason}` };
       }),

@@ -18,7 +18,9 @@ export const SubtreePair = v.tuple([ComparedSubtree, ComparedSubtree]);
 export type SubtreePair = v.InferOutput<typeof SubtreePair>;
 
 /** See `IgnoredField` in src/core/model/ignored-fields.ts. */
-export const ExpectedKeys = v.array(v.object({ znode: v.nullable(v.string()), key: v.string() }));
+export const ExpectedKeys = v.array(
+  v.object({ znode: v.nullable(v.string()), key: v.string(), isOneSided: v.optional(v.literal(true)) }),
+);
 
 export const expectedDifferenceCommands = {
   /** Includes the marks of pairs above and below this one. All paths are relative to `pair`. */

@@ -6,6 +6,7 @@ import { storedFileMessages } from '#core/messages/stored-files.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { formatIgnoredField, type IgnoredField } from '#core/model/ignored-fields.ts';
 import { rebaseMark } from '#core/model/marks.ts';
+import { toFirstUpload } from '#core/model/upload-names.ts';
 import type { ProfilesService } from '../../connections/service/profiles/profiles-service.ts';
 import type { CommandHandlersFor } from '../../shared/service/context.ts';
 import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
@@ -38,9 +39,13 @@ interface ExpectedDifferenceDeps {
   readonly hooks: AppLifecycleHooks;
 }
 
+/** Marks follow the name that a file has on the user's computer. */
+const identifySource = ({ profileId, file = '' }: ComparedSubtree): string =>
+  JSON.stringify([profileId, toFirstUpload(file)]);
+
 const identifyPair = (pair: SubtreePair): string =>
   pair
-    .map(({ profileId, file, path }) => JSON.stringify([profileId, file, path]))
+    .map((subtree) => identifySource(subtree) + subtree.path)
     .sort()
     .join();
 
@@ -48,8 +53,7 @@ const removeDuplicates = (keys: readonly IgnoredField[]): IgnoredField[] => [
   ...new Map(keys.map((field) => [formatIgnoredField(field), field])).values(),
 ];
 
-const isSameSource = (a: ComparedSubtree, b: ComparedSubtree): boolean =>
-  a.profileId === b.profileId && a.file === b.file;
+const isSameSource = (a: ComparedSubtree, b: ComparedSubtree): boolean => identifySource(a) === identifySource(b);
 
 /** Returns what a mark of the subtrees `marked` means between the subtrees `pair`, in either direction. */
 function applyMark(mark: IgnoredField, marked: SubtreePair, [a, b]: SubtreePair): IgnoredField[] {

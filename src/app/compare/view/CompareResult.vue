@@ -92,6 +92,8 @@ const uncompared = computed(() => countUncompared(listedJob.value.warnings));
 const listed = computed(() => ({
   ...listedJob.value.counts,
   change: listedJob.value.counts.change + counts.value.extra,
+  create: listedJob.value.counts.create - counts.value.expectedZnodes.create,
+  remove: listedJob.value.counts.remove - counts.value.expectedZnodes.remove,
   same: uncompared.value,
   leave: listedJob.value.counts.leave - (listedJob.value.leftOut['below'] ?? 0),
 }));

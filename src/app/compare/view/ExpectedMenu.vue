@@ -8,7 +8,7 @@ import Button from '../../shared/view/components/base/Button.vue';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
 import { joinMenuGroups, type MenuAction } from '../../shared/view/components/base/menu-item.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { findKeyToMark, listMarks, type CompareRow } from './compare-rows.ts';
+import { listMarks, toMark, type CompareRow } from './compare-rows.ts';
 import type { useExpectedKeys } from './use-expected-keys.ts';
 
 const { rows, expected } = defineProps<{
@@ -18,12 +18,7 @@ const { rows, expected } = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 const { t, count } = useText();
 
-const markable = computed(() =>
-  rows.flatMap((row) => {
-    const key = findKeyToMark(row);
-    return key === null ? [] : [{ znode: row.path, key }];
-  }),
-);
+const markable = computed(() => rows.flatMap((row) => toMark(row) ?? []));
 
 function createItem(id: string, label: string, add: readonly IgnoredField[], remove: readonly IgnoredField[]) {
   const run = (): void => {
@@ -39,9 +34,9 @@ function listItems() {
     new Set(rows.map(({ path }) => path)).size > 1 ? 'compare.expected.inThese' : 'compare.expected.inThis',
   );
   // A whole value has no key, so it is recognised by the name of its znode.
-  const everywhere = markable.value.map(({ znode, key }) => {
-    if (key !== ANY_KEY) return { znode: null, key };
-    return { znode: znode === '' ? znode : `${ANY_ZNODES}/${getZnodeName(`/${znode}`)}`, key };
+  const everywhere = markable.value.map((mark) => {
+    if (mark.key !== ANY_KEY) return { ...mark, znode: null };
+    return mark.znode === '' ? mark : { ...mark, znode: `${ANY_ZNODES}/${getZnodeName(`/${mark.znode}`)}` };
   });
   const marks = rows.flatMap((row) => listMarks(row, expected.matcher.value));
 

@@ -49,7 +49,7 @@ const ID_SEPARATOR = '\0';
 const NO_PARTS: readonly CompareRow[] = [];
 const ACL_WRITE_WARNINGS: readonly HazardKind[] = ['widensAccess', 'lockout', 'possibleLockout'];
 
-const getRealTexts = (setting: ListedSetting) => setting.unmasked ?? setting;
+const isOneSided = ({ action }: TransferZnodeResult): boolean => action === 'create' || action === 'remove';
 
 /** A review has them beside the write that it describes. */
 export const getValueDetails = (item: TransferZnodeResult) => item.review?.values ?? item;
@@ -72,7 +72,7 @@ function createParent(item: TransferZnodeResult, parts: readonly CompareRow[], {
 
 function listSettingParts(item: TransferZnodeResult, settings: readonly ListedSetting[], { expected }: RowRules) {
   const rows = settings.map((setting) =>
-    createRow(item, 'setting', { setting, isExpected: expected.coversSetting(item.path, getRealTexts(setting)) }),
+    createRow(item, 'setting', { setting, isExpected: expected.coversSetting(item.path, setting) }),
   );
   const formatting = createRow(item, 'formatting', { isQuiet: true, isExpected: !expected.isEmpty });
   return getValueDetails(item).formattingDiffers ? [...rows, formatting] : rows;
@@ -80,7 +80,10 @@ function listSettingParts(item: TransferZnodeResult, settings: readonly ListedSe
 
 export function createZnodeRow(item: TransferZnodeResult, rules: RowRules): CompareRow {
   const { path, action, differences } = item;
-  if (action !== 'change') return createRow(item, 'znode');
+  if (action !== 'change')
+    return createRow(item, 'znode', {
+      isExpected: isOneSided(item) && rules.expected.listForValue(path, true).length > 0,
+    });
 
   const others = differences.filter((each) => each !== 'data');
   const isFoldedAcl = others.join() === 'acl' && rules.foldsAcl?.(item) === true;
@@ -92,7 +95,7 @@ export function createZnodeRow(item: TransferZnodeResult, rules: RowRules): Comp
   if (settings?.length && !rules.isMasked(path))
     return createParent(item, [...listSettingParts(item, settings, rules), ...otherParts], rules);
 
-  const isExpected = rules.expected.coversValue(path, settings?.map(getRealTexts));
+  const isExpected = rules.expected.coversValue(path, settings);
   const isQuiet = settings?.length === 0;
   if (others.length === 0) return createRow(item, 'znode', { isExpected, isQuiet });
   if (!isExpected && !isFoldedAcl) return createRow(item, 'znode');
@@ -150,25 +153,26 @@ export function listShownRows(znodes: readonly CompareRow[], filter: RowFilter):
   });
 }
 
-/** Returns the key that marks a row as expected, or null if it cannot be. A masked step is never stored. */
-export function findKeyToMark({ kind, setting, item, parts, isQuiet }: CompareRow): string | null {
+/** Returns the mark that makes a row expected, or null if it cannot be. A masked step is never stored. */
+export function toMark({ kind, path, setting, item, parts, isQuiet }: CompareRow): IgnoredField | null {
   if (setting !== undefined) {
-    if (setting.a === null || setting.b === null) return null;
-    return setting.key.replaceAll(SECRET_MASK, ANY_KEY);
+    const key = setting.namedKey ?? setting.key.replaceAll(SECRET_MASK, ANY_KEY);
+    return { znode: path, key, ...((setting.a === null || setting.b === null) && { isOneSided: true }) };
   }
+  if (isOneSided(item)) return { znode: path, key: ANY_KEY, isOneSided: true };
 
   const isWhole = kind === 'value' || (kind === 'znode' && parts.length === 0);
   const isValue = isWhole && item.action === 'change' && !isQuiet;
-  return isValue && item.differences.includes('data') ? ANY_KEY : null;
+  return isValue && item.differences.includes('data') ? { znode: path, key: ANY_KEY } : null;
 }
 
 /** Returns the marks because of which a row is expected. */
 export function listMarks(
   { path, setting, item, parts, isExpected, isQuiet }: CompareRow,
   expected: IgnoredFieldMatcher,
-) {
+): IgnoredField[] {
   if (!isExpected || isQuiet || parts.length > 0) return [];
 
-  const keys = (setting === undefined ? (item.settings ?? []) : [setting]).map((each) => getRealTexts(each).key);
-  return [ANY_KEY, ...keys].flatMap((key): IgnoredField[] => expected.list(path, key));
+  const settings = setting === undefined ? (item.settings ?? []) : [setting];
+  return [...expected.listForValue(path), ...settings.flatMap((each) => expected.listForSetting(path, each))];
 }

@@ -50,13 +50,20 @@ async function loadFilter(known: LoadedDifferences, filter: DifferenceFilter, si
   return { ...known, items: merged, isCut: { ...known.isCut, [filter]: total > MAX_LOADED_DIFFERENCES } };
 }
 
-/** Says how the rows of the changed znodes differ from the job's counts, which are those of znodes. */
-function countRows(znodes: readonly CompareRow[]) {
+/** Says how the rows differ from the job's counts, which are those of znodes. */
+function countRows(all: readonly CompareRow[]) {
+  const listRows = (action: TransferAction) => all.filter(({ item }) => item.action === action);
+  const countExpected = (action: TransferAction) => listRows(action).filter(({ isExpected }) => isExpected).length;
+  const expectedZnodes = { create: countExpected('create'), remove: countExpected('remove') };
+
+  const znodes = listRows('change');
   const leaves = znodes.flatMap(listLeaves);
   const expected = leaves.filter(({ isExpected }) => isExpected).length;
   const acls = leaves.filter(({ isFoldedAcl }) => isFoldedAcl).length;
   return {
-    expected,
+    expected: expected + expectedZnodes.create + expectedZnodes.remove,
+    /** The znodes that only one side is expected to have. */
+    expectedZnodes,
     acls,
     /** The number to add to the job's count of changed znodes. */
     extra: leaves.length - expected - acls - znodes.length,
@@ -124,7 +131,7 @@ export function useDifferences(
     getAction: (item) => getWriteAction(item, target.value),
     isShown: (item) => DIFFERENCE_FILTERS[filter.value].some((each) => each === item.action) && !isFolded(item),
   });
-  const counts = computed(() => countRows(list.znodes.value.filter(({ item }) => item.action === 'change')));
+  const counts = computed(() => countRows(list.znodes.value));
   const isCut = computed(() => loaded.value?.isCut[filter.value] === true);
 
   async function read(jobId: string, signal: AbortSignal): Promise<void> {

@@ -11,6 +11,7 @@ const ListedSettingSchema = v.object({
   document: v.optional(v.object({ number: CountSchema, name: v.string() })),
   secretDiffers: v.optional(v.literal(true)),
   id: v.optional(v.string()),
+  namedKey: v.optional(v.string()),
   unmasked: v.optional(v.object(textFields)),
 });
 

@@ -3,6 +3,7 @@
 import { IgnoredFieldMatcher, type IgnoredField } from '#core/model/ignored-fields.ts';
 import { nestMark } from '#core/model/marks.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
+import { findMarkedChanges } from '#core/transfer/values/marked-changes.ts';
 import type { ValueComparer } from '#core/transfer/values/ports.ts';
 import { createRowComparer, type MarkRules } from '#core/transfer/values/value-comparers.ts';
 import type { ComparedSubtree } from '../../compare/contract/expected-differences.ts';
@@ -65,6 +66,11 @@ export async function createMarkComparer(deps: ReviewComparerDeps, work: Reviewa
   const compare = createRowComparer(rules);
 
   return function* compareIfMarked(values) {
-    return rules?.marks.listAll(values.path).length ? yield* compare(values) : {};
+    const marks = rules?.marks;
+    const isListed = marks !== undefined && marks.listAll(values.path).length > 0;
+    if (isListed) return yield* compare(values);
+
+    const marked = marks === undefined ? [] : yield* findMarkedChanges(marks, values, undefined, () => false);
+    return marked.length === 0 ? {} : { marked };
   };
 }

@@ -4,7 +4,7 @@ import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { CancelledError, UsageError } from '#core/model/errors.ts';
-import { addRelativeZnodes, IgnoredFieldMatcher, type IgnoredField } from '#core/model/ignored-fields.ts';
+import { addRelativeZnodes, IgnoredFieldMatcher } from '#core/model/ignored-fields.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import type { TimeSlicedTask } from '#core/tasks/time-slicer.ts';
 import type { JobHandle, JobNodeResult } from '#core/transfer/api.ts';
@@ -13,7 +13,8 @@ import { PlanFollower } from '#core/transfer/saved-plan/follower.ts';
 import { copyListedSettings } from '#core/transfer/saved-plan/part-selector.ts';
 import type { SavedPlan } from '#core/transfer/saved-plan/plan.ts';
 import { PlanRecorder } from '#core/transfer/saved-plan/recorder.ts';
-import { createIgnoredFieldsKeeper, keepIgnoredSettings } from '#core/transfer/values/keep-ignored.ts';
+import { createIgnoredFieldsKeeper } from '#core/transfer/values/ignored-fields-keeper.ts';
+import { keepIgnoredSettings } from '#core/transfer/values/keep-ignored.ts';
 import type { ValueChange } from '#core/transfer/values/map-pairs.ts';
 import { createChangeComparer } from '#core/transfer/values/value-comparers.ts';
 import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
@@ -30,15 +31,12 @@ export type CreateDryRunFn = (
 
 const listRoots = ({ from, path }: WriteJobSpec): string[] => (from.kind === 'live' ? [from.path, path] : [path]);
 
-const listFields = (plan: SavedPlan, work: WriteJobSpec): IgnoredField[] =>
-  addRelativeZnodes(listIgnoredFields(plan), listRoots(work));
-
 /** Returns the fields that make a job follow the plan. */
 export async function createPlanFields(hooks: AppLifecycleHooks, plan: SavedPlan, work: WriteJobSpec) {
   const { isSecretZnode } = await hooks.loadRedactionRules();
-  const fields = listFields(plan, work);
+  const fields = listIgnoredFields(plan);
   return {
-    keepIgnored: fields.length > 0 ? createIgnoredFieldsKeeper(fields) : undefined,
+    keepIgnored: fields.length > 0 ? createIgnoredFieldsKeeper(fields, listRoots(work)) : undefined,
     savedPlan: new PlanFollower(plan, isSecretZnode),
   };
 }
@@ -49,10 +47,10 @@ export function* predictPlannedData(
   work: WriteJobSpec,
   change: ValueChange,
 ): TimeSlicedTask<Uint8Array | null> {
-  const matcher = new IgnoredFieldMatcher(listFields(plan, work));
+  const matcher = new IgnoredFieldMatcher(addRelativeZnodes(listIgnoredFields(plan), listRoots(work)));
   const target = change.a?.data ?? null;
   const source = change.b?.data ?? null;
-  const { data = source } = yield* keepIgnoredSettings(matcher, change, target, source);
+  const { data = source } = (yield* keepIgnoredSettings(matcher, change)) ?? {};
 
   const path = escapeForDisplay(toAbsolutePath(work.path, change.path));
   const planned = plan.znodes.find((znode) => znode.path === path);

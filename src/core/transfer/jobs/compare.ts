@@ -18,6 +18,7 @@ import type { TransferJobRun } from '../run.ts';
 import { SiblingTracker } from '../sibling-tracker.ts';
 import { asNodeRecord, isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { excludeStrayFiles } from '../stray-files.ts';
+import { ListItemIndex } from '../values/list-items.ts';
 import type { ValueComparer } from '../values/ports.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
 import { listZnodeVersions } from '../write/before-images.ts';
@@ -70,6 +71,7 @@ export async function runCompareJob(
     compareValues,
     comparer,
     siblings: new SiblingTracker(),
+    items: new ListItemIndex(),
     roots: [...roots, ...[a, b].map(getSubtreeRoot)],
   };
   const formats = { a: left.file?.metadata.format, b: right.file?.metadata.format };
@@ -78,7 +80,8 @@ export async function runCompareJob(
   const read = ({ source }: OpenedSubtree, other: SubtreeRef) =>
     storesNull ? adaptEntriesToTargetStorage(run, other, source.read(null)) : replaceNullData(source.read(null));
   const paired = markOmittedZnodes(pairZnodeEntriesByPath(read(left, b), read(right, a)), 'a', left.incompleteParents);
-  for await (const pairs of markOmittedZnodes(paired, 'b', right.incompleteParents)) {
+  const marked = markOmittedZnodes(paired, 'b', right.incompleteParents);
+  for await (const pairs of valueRules?.items.observe(marked) ?? marked) {
     valueRules?.siblings.add(pairs.flatMap((pair) => [pair.a, pair.b].flatMap((entry) => asNodeRecord(entry) ?? [])));
     for (const pair of pairs) {
       await run.step();
@@ -120,6 +123,7 @@ interface ValueRules {
   readonly compareValues: ValueComparer;
   readonly comparer: ZnodePairComparator;
   readonly siblings: SiblingTracker;
+  readonly items: ListItemIndex;
   readonly roots: readonly string[];
 }
 
@@ -128,14 +132,14 @@ async function describeValues(
   run: TransferJobRun,
   pair: ZnodeEntryPair,
   item: JobNodeResult,
-  { compareValues, comparer, siblings, roots }: ValueRules,
+  { compareValues, comparer, siblings, items, roots }: ValueRules,
 ): Promise<JobNodeResult> {
   const { path } = pair;
   const a = asNodeRecord(pair.a);
   const b = asNodeRecord(pair.b);
   const absolutePaths = [...new Set(roots)].map((root) => toAbsolutePath(root, path));
   const details = await run.control.slicer.run(
-    compareValues({ path, absolutePaths, a, b, siblings: siblings.getSiblings(path) }),
+    compareValues({ path, absolutePaths, a, b, siblings: siblings.getSiblings(path), items }),
   );
   if (a === null || b === null) return { ...item, ...details };
 

@@ -38,8 +38,9 @@ function inspectValues(select: (pass: CopyPass) => ValueStage | undefined): Copy
 /** These stages find the state that the target should have. They see every read of the pairs. */
 const SOURCE_STAGES: readonly CopyStage[] = [
   (pairs, { opened }) => markOmittedZnodes(pairs, 'a', opened.incompleteParents),
+  (pairs, { items }) => items?.observe(pairs),
   inspectValues(({ selectParts }) => selectParts),
-  inspectValues(({ keepIgnored }) => keepIgnored),
+  inspectValues(({ keepIgnored }) => keepIgnored?.inspect),
   inspectValues((pass) => pass.savedPlan?.createStage(pass)),
   inspectValues(createPatchStage),
   inspectValues(({ compareValues }) => compareValues && createReviewStage(compareValues)),

@@ -8,6 +8,7 @@ import type { ExclusionCheck } from '../exclusion-check.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import type { OpenedSubtree } from '../read-subtree.ts';
 import type { DecideStrayFilesFn } from '../stray-files.ts';
+import type { ListItemIndex } from '../values/list-items.ts';
 import type { ValueStage } from '../values/map-pairs.ts';
 import type { DeniedWritePredictor } from '../write/denied-writes.ts';
 import type { ParentAclDefault } from '../write/new-acls.ts';
@@ -45,6 +46,8 @@ export interface PreparedCopy extends CopySpec {
   readonly privateValues: PrivateValueIndex | null;
   readonly valueChecks: ValueChecks | null;
   readonly selectParts: ValueStage | undefined;
+  /** Set if marks or ignored fields may apply. */
+  readonly items: ListItemIndex | undefined;
   readonly parentAclDefault: ParentAclDefault | undefined;
 }
 

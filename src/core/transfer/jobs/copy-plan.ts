@@ -14,6 +14,7 @@ import { DifferenceRecorder, type PlannedDifferences } from '../write/planned-di
 import type { StepReader } from '../write/show-steps.ts';
 import { isReported } from '../write/step.ts';
 import { computeToken } from '../write/tokens.ts';
+import { UnmatchedFieldCheck } from '../write/unmatched-fields.ts';
 import { isReviewed, type PassOptions, type PreparedCopy } from './copy-pass.ts';
 import { createValueChecks } from './open-copy.ts';
 import { recordTargetSize } from './target-size.ts';
@@ -137,7 +138,8 @@ async function beginDryPass(dryRun: TransferJobRun, options: PassOptions): Promi
 export async function showCopy(dryRun: TransferJobRun, pass: PassOptions, job = dryRun): Promise<void> {
   const sides = { ...pass, run: dryRun };
   const check = pass.savedPlan?.createCheck(sides);
-  const readers = [...(pass.readers ?? []), check?.read, pass.recorder?.createReader(sides), pass.reader];
+  const fields = createFieldCheck(pass);
+  const readers = [...(pass.readers ?? []), check?.read, fields?.read, pass.recorder?.createReader(sides), pass.reader];
 
   try {
     await writeSubtree(dryRun, { ...pass, readers: readers.filter((each) => each !== undefined) });
@@ -150,9 +152,16 @@ export async function showCopy(dryRun: TransferJobRun, pass: PassOptions, job = 
   }
 
   await check?.finish();
+  fields?.finish(dryRun, job, pass.to.path);
   // After a checkpoint, the plan covers only a part of the target, and the first run has confirmed the deletions.
   if (pass.checkpoint === null) recordTargetSize(dryRun, pass);
   await pass.exclusions?.finish(true);
+}
+
+/** A pass over a part of the subtree cannot tell that an ignored field matches nothing. */
+function createFieldCheck({ keepIgnored, checkpoint, only, review }: PassOptions): UnmatchedFieldCheck | undefined {
+  const isWhole = checkpoint === null && only === null && review === undefined;
+  return keepIgnored && isWhole ? new UnmatchedFieldCheck(keepIgnored) : undefined;
 }
 
 /** A conflict ends a plan, and advises the policy `overwrite`. The refusal must name the options for that too. */

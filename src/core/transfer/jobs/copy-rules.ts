@@ -11,7 +11,7 @@ import { limitToListed } from '../saved-plan/limit-writes.ts';
 import { guardExcludedReaders } from '../write/added-readers.ts';
 import { guardInheritedAcls, guardOpenAcls, warnAboutPublishedCreates } from '../write/ignored-acls.ts';
 import { chooseNewAcl, keepChosenAcls } from '../write/new-acls.ts';
-import { guardIgnoredFields, guardKeptAcls, skipUncopiableParts } from '../write/partial-copies.ts';
+import { guardIgnoredFields, guardKeptAcls, keepIgnoredZnodes, skipUncopiableParts } from '../write/partial-copies.ts';
 import { warnAboutMarkedSettings } from '../write/review.ts';
 import { checkOverwriteWarnings, checkSelectedCreates, limitToSelection } from '../write/selection.ts';
 import type { WriteRule } from '../write/step.ts';
@@ -39,11 +39,12 @@ function limitToSavedPlan(pass: CopyPass): WriteRule | undefined {
  * job will not get to make, and `executeWritePlan` the one for the znodes that an undo could not restore.
  */
 export const COPY_RULES: readonly RuleFactory[] = [
-  // What the source's format cannot say
+  // What the source cannot say, or must not decide
   warnAboutLineEndings,
   keepZnodesUnfitForZkui,
   warnAboutParentData,
   keepUnsupportedZnodes,
+  ({ keepIgnored }) => keepIgnored && keepIgnoredZnodes,
   stopAtLeftoverItems,
   markLeftoverItems,
   guardUnstatedData,

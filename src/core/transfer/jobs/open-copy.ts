@@ -12,6 +12,7 @@ import { createSelectionWalkFilter, openSubtreeForReading, type OpenedSubtree } 
 import { restrictRedactedImport } from '../redaction/guard.ts';
 import type { TransferJobRun } from '../run.ts';
 import { excludeStrayFiles } from '../stray-files.ts';
+import { ListItemIndex } from '../values/list-items.ts';
 import { findOwnExportZxid, keepLaterChanges } from '../write/later-changes.ts';
 import type { ParentAclDefault } from '../write/new-acls.ts';
 import { createPartsStage } from '../write/partial-copies.ts';
@@ -110,7 +111,8 @@ async function prepareGuards(run: TransferJobRun, copy: OpenedCopy): Promise<Pre
 
   const copiesAcls = run.options.acl && opened.source.acls;
   const parentAclDefault = await createParentAclDefault(run, copy, copiesAcls);
-  const guards = { createJobRule, privateValues, valueChecks: createValueChecks(copy), parentAclDefault };
+  const items = (copy.keepIgnored ?? copy.compareValues) && new ListItemIndex();
+  const guards = { items, createJobRule, privateValues, valueChecks: createValueChecks(copy), parentAclDefault };
   return { ...copy, ...guards, counters, targetNodes, copiesAcls, selectParts: createPartsStage(copy, copiesAcls) };
 }
 

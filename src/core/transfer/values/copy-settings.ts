@@ -8,7 +8,7 @@ import { guessFieldSyntax } from '../../values/fields/guess-syntax.ts';
 import { VALUE_LAYER_CODECS } from '../../values/layers.ts';
 import { isPropertiesName } from '../../values/properties-text.ts';
 import { catchValueError, ValueError } from '../../values/value-error.ts';
-import type { SettingsCopier } from './ports.ts';
+import type { SettingsCopier, SettingsToCopy } from './ports.ts';
 
 /** Two compared roots can have different names. The result must not depend on the direction of a copy. */
 export const chooseSyntaxName = (absolutePaths: readonly string[]): string =>
@@ -27,9 +27,18 @@ const escapeProperties = (text: string): string =>
     character === undefined ? match : escapeNonAscii(character),
   );
 
-export const copyStoredSettings: SettingsCopier = function* ({ source, target, ids, absolutePaths }) {
-  if (ids.length === 0) return { data: target };
+type TextEdit = (source: string, target: string, name: string) => ReturnType<typeof copySettings>;
 
+export const copyStoredSettings: SettingsCopier = function* ({ ids, ...values }) {
+  if (ids.length === 0) return { data: values.target };
+  return yield* editStoredSettings(values, (source, target, name) => copySettings(source, target, ids, name));
+};
+
+/** Returns the target's data after an edit of its text, which takes settings from the source's. */
+export function* editStoredSettings(
+  { source, target, absolutePaths }: Omit<SettingsToCopy, 'ids'>,
+  edit: TextEdit,
+): ReturnType<SettingsCopier> {
   const from = source && decodeValueForTextEditing(source);
   const to = target && decodeValueForTextEditing(target);
   if (source === null || target === null || from === null || to === null) return { reason: 'settingsUnreadable' };
@@ -39,11 +48,11 @@ export const copyStoredSettings: SettingsCopier = function* ({ source, target, i
   const losesEncoding = listEncodings(source).length > 0 && listEncodings(target).length === 0;
   const needsEscapes = losesEncoding && guessFieldSyntax(from.text, name) === 'properties';
 
-  const copied = yield* copySettings(needsEscapes ? escapeProperties(from.text) : from.text, to.text, ids, name);
+  const copied = yield* edit(needsEscapes ? escapeProperties(from.text) : from.text, to.text, name);
   if ('isComparable' in copied) return { reason: 'settingsUnreadable' };
   if ('text' in copied && copied.text === to.text) return { data: target };
   if ('reason' in copied || hasInexactEncoding(target)) return { reason: 'settingsUnwritable' };
 
   const data = catchValueError(() => to.encode(copied.text));
   return data instanceof ValueError ? { reason: 'settingsUnwritable' } : { data };
-};
+}

@@ -1,18 +1,12 @@
 /** Finds a setting in one value. A comparison names the items of a list by both its sides, so any item matches here. */
 
-import { KEY_STEP, relateKeys } from '../../model/ignored-fields.ts';
+import { formatKey, splitKey } from '../../model/setting-address.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { listAllFields, listPathSteps, type Field } from '../../values/fields/model.ts';
 import { readSettings } from '../../values/fields/read-settings.ts';
 
-/** Matches a step such as `[0]`, `[*]` or `[id=shop]`. */
-const LIST_STEP = /^\[(?:\d+|\*|[^"]*=.*)\]$/;
-
 /** Turns `routes[id=shop]["a.b"]` into `routes.a.b`. */
-function toPlainKey(key: string): string {
-  const steps = (key.replace(/^\$(?=$|[.[])/, '').match(KEY_STEP) ?? []).filter((step) => !LIST_STEP.test(step));
-  return steps.map((step) => step.replace(/^\["?|"?\]$/g, '')).join('.');
-}
+const toPlainKey = (key: string): string => formatKey(splitKey(key).filter(({ kind }) => kind === 'name'));
 
 export class FieldFinder {
   readonly #byKey = new Map<string, Field[]>();
@@ -38,11 +32,5 @@ export class FieldFinder {
 
   list(key: string): readonly Field[] {
     return this.#byKey.get(toPlainKey(key)) ?? [];
-  }
-
-  /** Whether a field has this key or is below it. The key may have wildcards. */
-  has(key: string): boolean {
-    const pattern = toPlainKey(key);
-    return [...this.#byKey.keys()].some((each) => relateKeys(pattern, each) === 'covers');
   }
 }

@@ -3,77 +3,109 @@
  * target's settings, so the guards, the transaction and the undo are those of any other write.
  */
 
-import { ANY_KEY, IgnoredFieldMatcher, type IgnoredField } from '../../model/ignored-fields.ts';
-import type { ListedSetting, MarkedChange } from '../../model/value-details.ts';
+import { formatIgnoredField, type IgnoredFieldMatcher } from '../../model/ignored-fields.ts';
+import { formatKey } from '../../model/setting-address.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
-import { decodeValueForTextEditing } from '../../values/editable-text.ts';
-import { getZnodeVersionKey } from '../write/before-images.ts';
-import { chooseSyntaxName, copyStoredSettings } from './copy-settings.ts';
-import { FieldFinder } from './find-fields.ts';
-import { listSettings } from '../../values/fields/list-settings.ts';
-import { changesData, type ValueChange } from './map-pairs.ts';
-import { findMarkedSettings, findMarksInValues } from './marked-changes.ts';
+import { formatNamedKey } from '../../values/fields/key-tree.ts';
+import { keepSettings } from '../../values/fields/keep-settings.ts';
+import { maskKeyOfTexts } from '../../values/fields/list-settings.ts';
+import { listAllFields } from '../../values/fields/model.ts';
+import {
+  hasAmbiguousIndex,
+  isChanged,
+  isProtected,
+  listProtectedSettings,
+  type ProtectedSetting,
+  type SettingSide,
+} from '../../values/fields/protected-settings.ts';
+import { editStoredSettings } from './copy-settings.ts';
+import type { ValueChange } from './map-pairs.ts';
 import { toMaskedZnode } from './masked-znode.ts';
-import type { IgnoredFieldsKeeper } from './ports.ts';
+import { isInRenamedItem, listFieldsOfItem, listNamingFields, type NamingField } from './protected-znodes.ts';
+import { createNameTest, readSides, type ValueSide } from './read-sides.ts';
 
-interface KeptSettings {
+export interface KeptSettings {
   /** The data to write. It is absent if that is the source's. */
   readonly data?: Uint8Array | null;
+  /** Set if the znode is a protected setting, and is therefore not deleted. */
+  readonly keepsZnode?: true;
   /** The ignored settings that the write still changes, or may change. */
-  readonly changed: readonly MarkedChange[];
+  readonly changed: readonly string[];
 }
 
-export function createIgnoredFieldsKeeper(fields: readonly IgnoredField[]): IgnoredFieldsKeeper {
-  const matcher = new IgnoredFieldMatcher(fields);
+/** The rest is not shown, and masking a key reads the whole value. */
+const MAX_NAMED_KEYS = 5;
 
-  return function* (change) {
-    const { path, a: target, b: source } = change;
-    if (!changesData(change) || !matcher.appliesTo(path)) return;
-
-    const { data, changed }: KeptSettings =
-      target === null || source === null
-        ? { changed: yield* findInZnode(matcher, change) }
-        : yield* keepIgnoredSettings(matcher, change, target.data, source.data);
-    const keys = [...new Set(changed.map(({ key }) => key))].join(', ');
-    const ignored = { version: target === null ? '' : getZnodeVersionKey(target), keys };
-    return source === null || data === undefined ? { ignored } : { ignored, source: { ...source, data } };
-  };
-}
-
-/** Finds the ignored settings of a znode that is created or deleted. */
-function* findInZnode(matcher: IgnoredFieldMatcher, change: ValueChange): TimeSlicedTask<MarkedChange[]> {
-  const { path, absolutePaths, a, b } = change;
-  const data = (a ?? b)?.data;
-  if (!data?.length) return [];
-
-  const fields = matcher.listAll(path);
-  const text = decodeValueForTextEditing(data)?.text;
-  const finder = text === undefined ? null : yield* FieldFinder.read(text, chooseSyntaxName(absolutePaths));
-  if (finder === null) return findMarksInValues(fields, absolutePaths, [data], false);
-  return fields.filter(({ key }) => finder.has(key));
-}
-
+/** Returns undefined if no protection concerns the znode. */
 export function* keepIgnoredSettings(
   matcher: IgnoredFieldMatcher,
   change: ValueChange,
-  target: Uint8Array | null,
-  source: Uint8Array | null,
+): TimeSlicedTask<KeptSettings | undefined> {
+  const naming = yield* listNamingFields(matcher, change);
+  if (naming.length > 0) return yield* keepZnode(matcher, change, naming);
+
+  const ofItem = change.a === null ? [] : listFieldsOfItem(matcher, change, false);
+  if (ofItem.length > 0) return { changed: [`it names the list item of ${ofItem.map(formatIgnoredField).join(', ')}`] };
+  return matcher.listAll(change.path).length === 0 ? undefined : yield* keepInValue(matcher, change);
+}
+
+function* keepZnode(
+  matcher: IgnoredFieldMatcher,
+  change: ValueChange,
+  naming: readonly NamingField[],
 ): TimeSlicedTask<KeptSettings> {
-  const { path, absolutePaths } = change;
-  const fields = matcher.listAll(path);
-  const { settings } = yield* listSettings(target, source, toMaskedZnode(change));
-  if (settings === undefined) {
-    if (fields.some(({ key }) => key === ANY_KEY)) return { data: target, changed: [] };
-    return { changed: findMarksInValues(fields, absolutePaths, [target, source], false) };
-  }
+  const { a: target, b: source } = change;
+  const keys = naming.map(({ field }) => field.key);
+  if (target === null) return { changed: source?.data?.length ? keys : [] };
+  // An empty parent is no setting. It stays only if one of its descendants does.
+  if (source === null && !target.data?.length && target.stat?.numChildren) return { changed: [] };
 
-  // A key that only the source has would get its placeholder, so it stays a hazard.
-  const isKept = (setting: ListedSetting): boolean =>
-    setting.a !== null && matcher.list(path, (setting.unmasked ?? setting).key).length > 0;
-  const ids = settings.filter(isKept).flatMap(({ id }) => id ?? []);
-  const merged = yield* copyStoredSettings({ source: target, target: source, ids, absolutePaths });
-  if ('reason' in merged) return { changed: findMarkedSettings(fields, settings) };
+  if (naming.every(({ isUncertain }) => isUncertain)) return { changed: keys };
+  if (yield* isInRenamedItem(matcher, change)) return { changed: ['its list item has another name in the source'] };
+  return source === null ? { keepsZnode: true, changed: [] } : { data: target.data, changed: [] };
+}
 
-  const written = settings.filter((setting) => !isKept(setting));
-  return { data: merged.data, changed: findMarkedSettings(fields, written) };
+function* keepInValue(matcher: IgnoredFieldMatcher, change: ValueChange): TimeSlicedTask<KeptSettings> {
+  const { path, a: target, b: source } = change;
+  const all = matcher.listAll(path);
+  const protections = all.map(({ parts }) => parts);
+
+  const kept = target && source && (yield* keepStoredSettings(matcher, change, true));
+  const data = kept && 'data' in kept ? kept.data : undefined;
+  const [old, next] = yield* readSides(source && data !== undefined ? { ...change, b: { ...source, data } } : change);
+
+  const isUnlisted =
+    kept === null
+      ? !isFullyRead(target === null ? next : old)
+      : 'reason' in kept && kept.reason === 'settingsUnreadable';
+  if (isUnlisted) return { changed: all.map(({ field }) => field.key).filter(createNameTest([old.text, next.text])) };
+
+  const changed = listProtectedSettings(protections, old.documents, next.documents).filter(isChanged);
+  const ambiguous = changed.filter((each) => hasAmbiguousIndex(each) && isProtected(each.a));
+  const mask = (key: string): string => maskKeyOfTexts(key, [old.text ?? '', next.text ?? ''], toMaskedZnode(change));
+  const shown = (ambiguous.length > 0 ? ambiguous : changed).slice(0, MAX_NAMED_KEYS);
+  return { ...(data !== undefined && { data }), changed: shown.map((each) => describeSetting(each, mask)) };
+}
+
+/** Returns the data of `b` with the protected settings of `a`. */
+export function* keepStoredSettings(matcher: IgnoredFieldMatcher, values: ValueChange, addsMissing: boolean) {
+  const { path, a, b, absolutePaths } = values;
+  const protections = matcher.listAll(path).map(({ parts }) => parts);
+  const sides = { source: a?.data ?? null, target: b?.data ?? null, absolutePaths };
+  return yield* editStoredSettings(sides, (old, next, name) =>
+    keepSettings(old, next, name, { protections, addsMissing }),
+  );
+}
+
+/** An alias may repeat a setting under another key. */
+const isFullyRead = ({ documents }: ValueSide): boolean =>
+  documents.length > 0 && listAllFields(documents).every(({ kind }) => kind !== 'alias');
+
+function describeSetting(setting: ProtectedSetting, mask: (key: string) => string): string {
+  const { parts } = (setting.a ?? setting.b) as SettingSide;
+  const [indexed, named] = [formatKey(parts), formatNamedKey(parts)].map(mask) as [string, string];
+  if (!hasAmbiguousIndex(setting)) return named;
+
+  const problem = `${indexed} is another list item in the source`;
+  return named === indexed ? problem : `${problem}; use ${named}`;
 }

@@ -29,8 +29,12 @@ function addFindings(pair: ZnodeEntryPair, { source, ...findings }: InspectedVal
   return { ...pair, a: source ?? pair.a, findings: { ...pair.findings, ...findings } };
 }
 
-export async function* mapPairs(sides: CopySides, pairs: ZnodePairStream, inspect: ValueStage): ZnodePairStream {
-  const { run, from, to, mappings } = sides;
+export async function* mapPairs(
+  sides: CopySides & Pick<ComparedValues, 'items'>,
+  pairs: ZnodePairStream,
+  inspect: ValueStage,
+): ZnodePairStream {
+  const { run, from, to, mappings, items } = sides;
   const sourceRoot = getSubtreeRoot(from);
   const siblings = new SiblingTracker();
 
@@ -44,6 +48,7 @@ export async function* mapPairs(sides: CopySides, pairs: ZnodePairStream, inspec
         a: asNodeRecord(pair.b),
         b: toWantedRecord(pair.a),
         siblings: siblings.getSiblings(path),
+        items,
       };
       const inspected = yield* inspect(change, pair);
       mapped.push(inspected ? addFindings(pair, inspected) : pair);

@@ -1,49 +1,94 @@
 /** Finds the marked settings that a write changes or may change. */
 
-import { ANY_KEY, findLastName, relateKeys, type IgnoredField } from '../../model/ignored-fields.ts';
+import { ANY_KEY, type IgnoredFieldMatcher, type Protection } from '../../model/ignored-fields.ts';
+import { formatKey, mayMatchPart, relateKey, splitKey, type KeyPart } from '../../model/setting-address.ts';
 import type { ListedSetting, MarkedChange } from '../../model/value-details.ts';
-import { decodeValueForTextEditing } from '../../values/editable-text.ts';
+import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
+import { ITEM_NAME_FIELDS } from '../../values/fields/item-names.ts';
+import { isChanged, listProtectedSettings, type ProtectedSetting } from '../../values/fields/protected-settings.ts';
+import type { ComparedValues } from './ports.ts';
+import { listFieldsOfItem, listNamingFields } from './protected-znodes.ts';
+import { createNameTest, decodeText, readSides } from './read-sides.ts';
 
-/** A text is null if its value cannot be decoded. */
-function mayContain(texts: readonly (string | null)[], { key }: IgnoredField): boolean {
-  const name = findLastName(key).toLowerCase();
-  return texts.some((text) => text === null || text.toLowerCase().includes(name));
-}
+const NAME_FIELDS = new Set(ITEM_NAME_FIELDS.flat());
 
-export function findMarkedSettings(marks: readonly IgnoredField[], settings: readonly ListedSetting[]): MarkedChange[] {
-  return settings.flatMap((setting): MarkedChange[] => {
-    const { key, a, b } = setting.unmasked ?? setting;
-    const settingId = setting.id;
-    if (marks.some((mark) => relateKeys(mark.key, key) === 'covers')) return [{ key: setting.key, settingId }];
-
-    // A list in another order, or a map that only one side has, is one setting with the marked one inside.
-    return marks
-      .filter((mark) => relateKeys(mark.key, key) === 'inside' && mayContain([a ?? '', b ?? ''], mark))
-      .map((mark) => ({ key: mark.key, settingId, isUncertain: true }));
-  });
-}
+const contains = (parent: readonly KeyPart[], key: readonly KeyPart[]): boolean =>
+  ['exact', 'group'].includes(relateKey(parent, key));
 
 /**
- * Judges values that cannot be listed by setting. Where each setting is a znode, `db/password` is the setting
- * `db.password`, although its value names no key.
- *
- * @param isOpaque Whether only a custom format can decode them.
+ * @param settings The differing settings, or undefined if the values cannot be listed.
+ * @param isOpaque Whether only a custom format can decode the values.
  */
-export function findMarksInValues(
-  marks: readonly IgnoredField[],
-  absolutePaths: readonly string[],
-  values: readonly (Uint8Array | null | undefined)[],
-  isOpaque: boolean,
-): MarkedChange[] {
-  if (marks.some(({ key }) => key === ANY_KEY)) return [{ key: ANY_KEY }];
+export function* findMarkedChanges(
+  marks: IgnoredFieldMatcher,
+  values: ComparedValues,
+  settings: readonly ListedSetting[] | undefined,
+  isOpaque: () => boolean,
+): TimeSlicedTask<MarkedChange[]> {
+  const hasData = [values.a, values.b].some((record) => record?.data?.length);
+  const naming = (yield* listNamingFields(marks, values)).filter(({ field }) => hasData || field.key === ANY_KEY);
+  const protections = marks.listAll(values.path);
 
-  const dottedPaths = absolutePaths.map((path) => path.replaceAll('/', '.'));
-  const named = marks.find(({ key }) => dottedPaths.some((path) => path.endsWith(`.${key}`)));
-  if (named !== undefined && values.some((data) => data?.length)) return [{ key: named.key }];
+  // A mark of the whole value has a row for each setting in it.
+  const whole = naming.find(({ field }) => field.key !== ANY_KEY || settings === undefined || isOpaque());
+  if (whole !== undefined) return [{ key: whole.field.key, ...(whole.isUncertain && { isUncertain: true }) }];
 
-  const texts = values
-    .filter((data): data is Uint8Array => data != null && data.length > 0)
-    .map((data) => (isOpaque ? null : (decodeValueForTextEditing(data)?.text ?? null)));
-  const keys = new Set(marks.filter((mark) => mayContain(texts, mark)).map(({ key }) => key));
+  const ofItem = listFieldsOfItem(marks, values, true);
+  if (ofItem.length > 0) return ofItem.map(({ znode, key }) => ({ key: nameMark(znode, key), isUncertain: true }));
+  if (protections.length === 0) return [];
+  if (settings !== undefined && !isOpaque()) return yield* findMarkedSettings(protections, values, settings);
+
+  const mayContain = createNameTest(hasData && isOpaque() ? [null] : [values.a, values.b].map(decodeText));
+  const keys = new Set(protections.map(({ field }) => field.key).filter(mayContain));
   return [...keys].map((key) => ({ key, isUncertain: true }));
+}
+
+const nameMark = (znode: string | null, key: string): string => (key === ANY_KEY ? (znode ?? key) : key);
+
+function* findMarkedSettings(
+  marks: readonly Protection[],
+  values: ComparedValues,
+  settings: readonly ListedSetting[],
+): TimeSlicedTask<MarkedChange[]> {
+  const found: MarkedChange[] = [];
+  const undecided: { readonly settingId: string | undefined; readonly key: KeyPart[] }[] = [];
+
+  for (const { key: shown, namedKey, unmasked, id: settingId } of settings) {
+    const key = splitKey(unmasked?.key ?? shown);
+    const keys = namedKey === undefined ? [key] : [key, splitKey(namedKey)];
+    const isMarked = ({ field, parts }: Protection) =>
+      field.key === ANY_KEY || keys.some((each) => contains(parts, each));
+    const isRelated = ({ parts }: Protection) => relateKey(parts, toScope(key), mayMatchPart) !== 'apart';
+
+    if (marks.some(isMarked)) found.push({ key: shown, settingId });
+    else if (marks.some(isRelated)) undecided.push({ settingId, key });
+  }
+  if (undecided.length === 0) return found;
+
+  // A list in another order, or a map that only one side has, is one setting with the marked one inside.
+  const [a, b] = yield* readSides(values);
+  const all = listProtectedSettings(
+    marks.map(({ parts }) => parts),
+    a.documents,
+    b.documents,
+  ).filter(isChanged);
+  for (const { settingId, key } of undecided) {
+    const sides = all.filter((each) => isAffected(each, key)).flatMap((each) => [each.a ?? [], each.b ?? []].flat());
+    for (const { field, parts } of marks)
+      if (sides.some((side) => contains(parts, side.parts)))
+        found.push({ key: field.key, settingId, isUncertain: true });
+    yield;
+  }
+  return found;
+}
+
+/** With keys such as `routes[0].id`, the name of an item is a setting, and decides whose the item's other settings are. */
+function toScope(key: readonly KeyPart[]): readonly KeyPart[] {
+  const [item, field] = key.slice(-2);
+  return item?.kind === 'index' && NAME_FIELDS.has(field?.text ?? '') ? key.slice(0, -1) : key;
+}
+
+function isAffected({ a, b }: ProtectedSetting, key: readonly KeyPart[]): boolean {
+  const hasMoved = a === undefined || b === undefined || formatKey(a.parts) !== formatKey(b.parts);
+  return [a, b].some((side) => side !== undefined && contains(hasMoved ? toScope(key) : key, side.parts));
 }

@@ -6,6 +6,7 @@ import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import type { ZnodeSiblings } from '../../values/znode-secrets.ts';
 import type { SettingsRefusal, ZnodeFindings } from '../findings.ts';
 import type { NodeRecord } from '../record.ts';
+import type { ListItemIndex } from './list-items.ts';
 
 /** A znode whose data differs, or which only one side has. */
 export interface ComparedValues {
@@ -16,6 +17,7 @@ export interface ComparedValues {
   readonly a: NodeRecord | null;
   readonly b: NodeRecord | null;
   readonly siblings?: ZnodeSiblings | undefined;
+  readonly items?: ListItemIndex | undefined;
 }
 
 export type ValueComparer = (values: ComparedValues) => TimeSlicedTask<ValueDetails>;
@@ -45,5 +47,9 @@ export type SettingsCopier = (
 /** What a stage has found. `source` replaces the record of the source. */
 export type InspectedValue = ZnodeFindings & { readonly source?: NodeRecord };
 
-/** Leaves the settings of `--ignore-field` as the target has them. Here `a` is the target. */
-export type IgnoredFieldsKeeper = (change: ComparedValues) => TimeSlicedTask<InspectedValue | void>;
+export interface IgnoredFieldsKeeper {
+  /** Leaves the settings of `--ignore-field` as the target has them. Here `a` is the target. */
+  readonly inspect: (change: ComparedValues) => TimeSlicedTask<InspectedValue | void>;
+  /** Returns the arguments that no inspected znode has matched. */
+  readonly listUnmatched: () => string[];
+}

@@ -4,9 +4,10 @@ import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import type { FieldChange, NewValue } from './change/field-change.ts';
 import { isEmptyDocument } from './model.ts';
 import type { Settings } from './read-settings.ts';
-import { selectFields, type FieldPathStep } from './select-fields.ts';
+import { selectFields } from './select-fields.ts';
+import type { AddressStep } from '../../model/setting-address.ts';
 
-function formatDottedKey(path: readonly FieldPathStep[]): string {
+function formatDottedKey(path: readonly AddressStep[]): string {
   const steps = path.map(({ key }) => (typeof key === 'number' ? `[${key}]` : `.${key}`));
   return steps.join('').replace(/^\./, '');
 }
@@ -14,7 +15,7 @@ function formatDottedKey(path: readonly FieldPathStep[]): string {
 /** Adds the field to the first document, below its deepest parent that exists. Returns null if that is not a map. */
 export function* planFieldAddition(
   { syntax, documents }: Settings,
-  path: readonly FieldPathStep[],
+  path: readonly AddressStep[],
   value: NewValue,
 ): TimeSlicedTask<FieldChange | null> {
   const root = documents.find((each) => !isEmptyDocument(each)) ?? documents[0];
@@ -31,7 +32,7 @@ export function* planFieldAddition(
 
     const rest = path.slice(depth);
     const hasIndex = syntax !== 'properties' && rest.some(({ key }) => typeof key === 'number');
-    if (parent.kind !== 'map' || hasIndex) return null;
+    if (parent.kind !== 'map' || hasIndex || rest.some(({ isItem }) => isItem)) return null;
 
     const names = isDotted ? [formatDottedKey(rest)] : rest.map(({ key }) => String(key));
     return { kind: 'add', parent, keys: names.map((name) => ({ name })), value };

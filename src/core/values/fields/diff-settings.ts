@@ -10,7 +10,8 @@ import { pairDocuments, type DocumentLabel } from './compare/pair-documents.ts';
 import { pairNestedSettings } from './compare/pair-nested.ts';
 import { pairProperties } from './compare/pair-properties.ts';
 import { IncomparableError, type SettingPair } from './compare/setting-pair.ts';
-import { listAllFields, type MapField, type ScalarType, type SourceRange } from './model.ts';
+import { buildKeyTree, findNamedKey, type KeyNode } from './key-tree.ts';
+import { listAllFields, type Field, type MapField, type ScalarType, type SourceRange } from './model.ts';
 import { readSettings, type Settings, type SettingsProblem, type SettingsSyntax } from './read-settings.ts';
 
 export interface SettingValue {
@@ -26,6 +27,8 @@ export interface SettingDifference {
   readonly id: string;
   /** The full key, such as `db.pool` or `routes[id=shop].uri`. It is `$` for a root that is one setting. */
   readonly key: string;
+  /** Set if the key has an index, as `routes[0].uri` in properties does, and both sides agree on the item's name. */
+  readonly namedKey?: string | undefined;
   /** Null if the texts have one document. */
   readonly document: DocumentLabel | null;
   /** Null if that side lacks the setting. */
@@ -54,6 +57,7 @@ export type SettingsDiff =
 
 export interface DocumentSettingPair extends SettingPair {
   readonly document: DocumentLabel | null;
+  readonly roots: readonly Field[];
 }
 
 export interface Comparison {
@@ -68,9 +72,11 @@ export function* diffSettings(left: string, right: string, name = ''): TimeSlice
   if (typeof comparison === 'string') return { isComparable: false, reason: comparison };
 
   const { source, target, pairs } = comparison;
+  const trees = new Map<Field, KeyNode>();
   const differences = pairs.map((pair) => ({
     id: pair.id,
     key: pair.key,
+    ...nameIndexedKey(pair, trees),
     document: pair.document,
     left: describeValue(source, pair, 'source'),
     right: describeValue(target, pair, 'target'),
@@ -83,6 +89,14 @@ export function* diffSettings(left: string, right: string, name = ''): TimeSlice
     differences,
     formattingDiffers: differsBesidesSettings(comparison),
   };
+}
+
+function nameIndexedKey({ key, roots }: DocumentSettingPair, trees: Map<Field, KeyNode>): { namedKey?: string } {
+  if (!/\[\d+\]/.test(key)) return {};
+
+  const keys = roots.flatMap((root) => findNamedKey(trees.getOrInsertComputed(root, buildKeyTree), key) ?? []);
+  const [namedKey = key, other = namedKey] = keys;
+  return namedKey === other && namedKey !== key ? { namedKey } : {};
 }
 
 /**
@@ -106,7 +120,7 @@ export function* copySettings(
 
 export const listChanges = (pairs: readonly SettingPair[]) => pairs.flatMap((pair) => pair.listChanges());
 
-function* compareTexts(
+export function* compareTexts(
   sourceText: string,
   targetText: string,
   name: string,
@@ -134,7 +148,12 @@ export function pairSettings(source: Settings, target: Settings): DocumentSettin
         source.syntax === 'properties'
           ? pairProperties(source, roots.source as MapField, roots.target as MapField)
           : pairNestedSettings(source, roots.source, roots.target);
-      return inDocument.map((pair) => ({ ...pair, id: `${label?.number ?? 1} ${pair.id}`, document: label }));
+      return inDocument.map((pair) => ({
+        ...pair,
+        id: `${label?.number ?? 1} ${pair.id}`,
+        document: label,
+        roots: [roots.source, roots.target],
+      }));
     });
     if (pairs === undefined) return 'documents';
 

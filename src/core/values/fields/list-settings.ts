@@ -1,6 +1,6 @@
 /** Lists the differing settings of two values, with the masks that the editor has on the whole values. */
 
-import { KEY_STEP } from '../../model/ignored-fields.ts';
+import { KEY_STEP } from '../../model/setting-address.ts';
 import { WHOLE_VALUE_REASONS, type ListedSetting, type ValueDetails } from '../../model/value-details.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { decodeValueForTextEditing } from '../editable-text.ts';
@@ -43,6 +43,12 @@ function maskKey(key: string, hiddenWords: ReadonlySet<string>): string {
   });
 }
 
+/** Masks the steps of a key that the editor hides in these texts. */
+export function maskKeyOfTexts(key: string, texts: readonly string[], znode: MaskedZnode): string {
+  const sides = texts.map((text) => findSecretsOfValue(text, znode));
+  return maskKey(key, new Set(listHiddenWords(sides, new Set(key.match(WORD)))));
+}
+
 /** Removes from the further lines the indentation of the line on which `part` starts, at `start` in `whole`. */
 function removeIndentation(part: string, whole: string, start: number): string {
   if (!part.includes('\n')) return part;
@@ -66,7 +72,7 @@ function readValue(side: MaskableText, value: SettingValue | null) {
 }
 
 function toListedSetting(
-  { id, key, document, left, right }: SettingDifference,
+  { id, key, namedKey, document, left, right }: SettingDifference,
   [sideA, sideB]: readonly [MaskableText, MaskableText],
   hiddenWords: ReadonlySet<string>,
 ): ListedSetting {
@@ -81,6 +87,7 @@ function toListedSetting(
     ...(document && { document: { ...document, name: maskKey(document.name, hiddenWords) } }),
     ...(a && b && a.secrets !== b.secrets && { secretDiffers: true }),
     id,
+    ...(namedKey !== undefined && maskKey(namedKey, hiddenWords) === namedKey && { namedKey }),
     ...(isMasked && { unmasked }),
   };
 }
@@ -105,7 +112,7 @@ export function* listSettings(
   const sideA = findSecretsOfValue(a.text, znode);
   yield;
   const sides = [sideA, findSecretsOfValue(b.text, znode)] as const;
-  const names = diff.differences.flatMap(({ key, document }) => [key, document?.name ?? '']);
+  const names = diff.differences.flatMap(({ key, namedKey = '', document }) => [key, namedKey, document?.name ?? '']);
   const wordsInNames = new Set(names.flatMap((name) => name.match(WORD) ?? []));
   const hiddenWords = new Set(listHiddenWords(sides, wordsInNames));
 

@@ -4,6 +4,7 @@
  * Merge keys can, and so they have a limit.
  */
 
+import { parseItemName, type AddressStep } from '../../model/setting-address.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import {
   isCompoundKey,
@@ -16,13 +17,6 @@ import {
   type MapField,
   type SourceRange,
 } from './model.ts';
-
-export interface FieldPathStep {
-  /** The key or list index to select, or null to select all of them. */
-  readonly key: string | number | null;
-  /** Whether the step matches at any depth. */
-  readonly deep: boolean;
-}
 
 export interface SelectedField {
   /** An alias is replaced by the field that it refers to. */
@@ -75,7 +69,7 @@ export interface SelectionOptions {
 /** Returns the fields of one document that match a path, in the order of the text, or null above MAX_MERGED_ENTRIES. */
 export function* selectFields(
   root: Field,
-  path: readonly FieldPathStep[],
+  path: readonly AddressStep[],
   { omitsOverridden = false, joinsDottedKeys = false }: SelectionOptions = {},
 ): TimeSlicedTask<SelectedField[] | null> {
   const navigator = new Navigator(root, omitsOverridden);
@@ -184,7 +178,9 @@ class Navigator {
     return this.#aliasTargets.get(field) ?? field;
   }
 
-  *follow(from: readonly Position[], { key, deep }: FieldPathStep): TimeSlicedTask<Position[]> {
+  *follow(from: readonly Position[], { key, deep, isItem }: AddressStep): TimeSlicedTask<Position[]> {
+    if (isItem) return yield* this.#selectItems(yield* this.follow(from, { key: null, deep }), String(key));
+
     const parents = new PositionSet();
     const found = new PositionSet();
     for (const position of from) parents.add(position);
@@ -202,8 +198,28 @@ class Navigator {
     return found.positions;
   }
 
+  /** With keys such as `routes[0].id`, one item has a position in each of its keys. */
+  *#selectItems(candidates: readonly Position[], name: string): TimeSlicedTask<Position[]> {
+    const names = new DottedNameIds();
+    const items = Map.groupBy(candidates, ({ field, remaining }) => names.getId(field.path, remaining.length));
+    const selected: Position[][] = [];
+
+    for (const item of items.values()) {
+      let isWanted = true;
+      for (const [key, value] of parseItemName(name))
+        isWanted &&= (yield* this.follow(item, { key, deep: false })).some((each) => this.#hasValue(each, value));
+      if (isWanted) selected.push(item);
+    }
+    return selected.flat();
+  }
+
+  #hasValue({ field, remaining }: Position, value: string): boolean {
+    const resolved = this.resolve(field);
+    return remaining.length === 0 && resolved.kind === 'scalar' && resolved.value === value;
+  }
+
   /** @param wanted If it is not null, entries that cannot have this name are left out. */
-  *#listChildren(position: Position, wanted: FieldPathStep['key']): Generator<Child> {
+  *#listChildren(position: Position, wanted: AddressStep['key']): Generator<Child> {
     const [next, ...remaining] = position.remaining;
     if (next !== undefined) return yield [next, { field: position.field, keyStart: position.keyStart, remaining }];
 

@@ -11,7 +11,8 @@ import {
   type ScalarType,
 } from './model.ts';
 import { readSettings, type Settings, type SettingsProblem } from './read-settings.ts';
-import { selectFields, type FieldPathStep } from './select-fields.ts';
+import { selectFields } from './select-fields.ts';
+import type { AddressStep } from '../../model/setting-address.ts';
 
 export type FieldRefusalReason =
   | SettingsProblem
@@ -54,7 +55,7 @@ export interface ReplacementOptions {
 /** Finds the only scalar at a path. */
 export function* locateScalar(
   text: string,
-  path: readonly FieldPathStep[],
+  path: readonly AddressStep[],
   name = '',
 ): TimeSlicedTask<LocatedScalar | FieldRefusal> {
   const settings = yield* readSettings(text, name);
@@ -85,7 +86,7 @@ export function* locateScalar(
 
 export function* replaceScalar(
   text: string,
-  path: readonly FieldPathStep[],
+  path: readonly AddressStep[],
   input: string,
   { name = '', isFromFile = false, isString = false }: ReplacementOptions = {},
 ): TimeSlicedTask<FieldReplacement | FieldRefusal> {

@@ -1,7 +1,7 @@
 /** The bulk edit that sets a field of JSON, YAML or properties. Unlike `set --field`, it sets several occurrences. */
 
 import type { NodeFilter } from '#core/filter/filter.ts';
-import { isSingleFieldJsonPath, parseJsonPath, type JsonPath } from '#core/filter/json-path.ts';
+import { isSingleAddress, parseAddress, type SettingAddress } from '#core/model/setting-address.ts';
 import type { TimeSlicedTask } from '#core/tasks/time-slicer.ts';
 import { planFieldAddition } from '#core/values/fields/add-field.ts';
 import { changeFields, type FieldChange, type NewValue } from '#core/values/fields/change-fields.ts';
@@ -34,7 +34,7 @@ export function createSetFieldEdit(
   addIfMissing: boolean,
   search?: NodeFilter,
 ): ValueEditFn | null {
-  const path = parseJsonPath(pathText);
+  const path = parseAddress(pathText);
   // The empty path, `$`, names the whole value and not a field.
   if (path === null || path.length === 0) return null;
 
@@ -61,7 +61,7 @@ export function createSetFieldEdit(
 }
 
 /** Returns the path of a property whose key is exactly this text. As paths, `.level` and `*.period` mean other keys. */
-function toLiteralPath({ syntax, documents }: Settings, key: string): JsonPath | null {
+function toLiteralPath({ syntax, documents }: Settings, key: string): SettingAddress | null {
   const hasKey = (root: Field): boolean => root.kind === 'map' && root.entries.some((entry) => entry.key === key);
   return syntax === 'properties' && documents.some(hasKey) ? [{ key, deep: false }] : null;
 }
@@ -75,7 +75,7 @@ function* readValue(text: string, name: string): TimeSlicedTask<Settings | Setti
 
 function* listChanges(
   settings: Settings,
-  path: JsonPath,
+  path: SettingAddress,
   input: string,
   addIfMissing: boolean,
   matches: SearchMatches | undefined,
@@ -95,7 +95,7 @@ function* listChanges(
       return { kind: 'set', field, value: staysString ? { kind: 'typed', text: input } : value };
     });
 
-  if (addIfMissing && !isSingleFieldJsonPath(path)) {
+  if (addIfMissing && !isSingleAddress(path)) {
     changes.push(...(yield* addToEachParent(settings, path, value)));
   } else if (addIfMissing && found.size === 0) {
     const addition = yield* planFieldAddition(settings, path, value);
@@ -106,7 +106,7 @@ function* listChanges(
   return selected.length > 0 ? 'notScalar' : 'notThere';
 }
 
-function* select(documents: readonly Field[], path: JsonPath): TimeSlicedTask<SelectedField[] | null> {
+function* select(documents: readonly Field[], path: SettingAddress): TimeSlicedTask<SelectedField[] | null> {
   const selections: SelectedField[][] = [];
   for (const root of documents) {
     const selection = yield* selectFields(root, path);
@@ -127,7 +127,11 @@ function* readInput({ syntax }: Settings, input: string): TimeSlicedTask<NewValu
 }
 
 /** For a path such as `servers[*].port`, adds the last key to each map that lacks it. */
-function* addToEachParent({ documents }: Settings, path: JsonPath, value: NewValue): TimeSlicedTask<FieldChange[]> {
+function* addToEachParent(
+  { documents }: Settings,
+  path: SettingAddress,
+  value: NewValue,
+): TimeSlicedTask<FieldChange[]> {
   const { key: name, deep } = path.at(-1) ?? {};
   if (typeof name !== 'string' || deep) return [];
 

@@ -3,7 +3,7 @@
  * edit stays exactly the same, including 64-bit numbers and whitespace.
  */
 
-import { isSingleFieldJsonPath, type JsonPath } from '#core/filter/json-path.ts';
+import { isSingleAddress, type SettingAddress } from '#core/model/setting-address.ts';
 import { runSlicedTaskWithoutPausing, type TimeSlicedTask } from '#core/tasks/time-slicer.ts';
 import { planFieldAddition } from '#core/values/fields/add-field.ts';
 import { changeFields, type FieldChange } from '#core/values/fields/change-fields.ts';
@@ -34,15 +34,15 @@ export const getSourceText = ({ text }: JsonDocument, { range }: Field): string 
  * A path without wildcards finds at most one field. Of duplicate keys the last counts, as in JSON parsers, and nested
  * keys win over a dotted one, which `["a.b"]` can name.
  */
-export function findJsonFields({ root }: JsonDocument, path: JsonPath): Field[] {
-  const isSingle = isSingleFieldJsonPath(path);
+export function findJsonFields({ root }: JsonDocument, path: SettingAddress): Field[] {
+  const isSingle = isSingleAddress(path);
   const selected = runSlicedTaskWithoutPausing(selectFields(root, path, { omitsOverridden: isSingle })) ?? [];
   const fields = selected.filter(({ isKeyPrefix }) => !isKeyPrefix).map(({ field }) => field);
   return isSingle ? fields.sort((a, b) => b.path.length - a.path.length).slice(0, 1) : fields;
 }
 
 /** Returns null if the path refers to a missing array item, or to a member of a value that is not an object. */
-export function planJsonSet(document: JsonDocument, path: JsonPath, source: JsonDocument): FieldChange | null {
+export function planJsonSet(document: JsonDocument, path: SettingAddress, source: JsonDocument): FieldChange | null {
   const value = { kind: 'copied', source, field: source.root } as const;
   const [field] = findJsonFields(document, path);
   if (field !== undefined) return { kind: 'set', field, value };

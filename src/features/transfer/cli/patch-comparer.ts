@@ -3,7 +3,7 @@
 import { addRelativeZnodes } from '#core/model/ignored-fields.ts';
 import { PlanFollower } from '#core/transfer/saved-plan/follower.ts';
 import type { SavedPlan } from '#core/transfer/saved-plan/plan.ts';
-import { createIgnoredFieldsKeeper } from '#core/transfer/values/keep-ignored.ts';
+import { createIgnoredFieldsKeeper } from '#core/transfer/values/ignored-fields-keeper.ts';
 import type { ValueComparer } from '#core/transfer/values/ports.ts';
 import { createChangeComparer, createPatchComparer } from '#core/transfer/values/value-comparers.ts';
 import { loadSecretPathTest } from '../../lenses/node/secret-paths.ts';
@@ -33,7 +33,7 @@ export async function loadWriteValueOptions(
 ) {
   const isSecretPath = await loadSecretPathTest(dataDirectory);
   return {
-    keepIgnored: ignoredFields && createIgnoredFieldsKeeper(addRelativeZnodes(ignoredFields, listRoots([from, to]))),
+    keepIgnored: ignoredFields && createIgnoredFieldsKeeper(ignoredFields, listRoots([from, to])),
     savedPlan: plan && new PlanFollower(plan, isSecretPath),
     patch: patch && createChangeComparer(isSecretPath),
   };

@@ -33,6 +33,18 @@ test.each([
   ['app.yml:db.host', 'db.host', true],
   ['/config/app.yml:db.host', 'db.host', true],
   ['/other.yml:db.host', 'db.host', false],
+  ['db.jdbc-url', 'db.jdbcUrl', true],
+  ['props.sasl.jaas.config', 'props[sasl.jaas.config]', true],
+  ['levels[*].file', 'levels[com.shop].file', true],
+  ['routes[id=a].uri', 'routes[id=A].uri', false],
+  ['$["a.b"]', 'a.b', true],
+  ['$..host', 'db.main.host', true],
+  // rc.10 stored such listed keys, which are no addresses.
+  ['a ', 'a ', true],
+  ['a..b', 'a..b', true],
+  ['"a', '"a', true],
+  ['a[1/2]', 'a[1/2]', true],
+  ['$', '$', true],
 ])('whether %s covers %s in /config/app.yml is %s', (text, key, isCovered) => {
   const matcher = new IgnoredFieldMatcher(addRelativeZnodes([parseIgnoredField(text)!], ['/config']));
   expect(matcher.coversSetting('app.yml', { key, a: '1', b: '2' })).toBe(isCovered);

@@ -67,9 +67,9 @@ describe('an uploaded file', () => {
   test('is stored under its name or the next free one, and never overwrites a file', async () => {
     const first = join(exports, '配置 a.jsonl.gz');
     expect(await post({ name: '配置 a.jsonl.gz' }, 'one')).toStrictEqual({ status: 200, text: first });
-    expect((await post({ name: '配置 a.jsonl.gz' }, 'two')).text).toBe(join(exports, '配置 a-2.jsonl.gz'));
+    expect((await post({ name: '配置 a.jsonl.gz' }, 'two')).text).toBe(join(exports, '配置 a-upload-2.jsonl.gz'));
     expect(readFileSync(first, 'utf8')).toBe('one');
-    expect(readdirSync(exports).sort()).toStrictEqual(['配置 a-2.jsonl.gz', '配置 a.jsonl.gz']);
+    expect(readdirSync(exports).sort()).toStrictEqual(['配置 a-upload-2.jsonl.gz', '配置 a.jsonl.gz']);
   });
 
   test('stays inside the folder, whatever its name', async () => {
@@ -78,7 +78,7 @@ describe('an uploaded file', () => {
       ['C:\\Users\\a\\b.txt', 'b.txt'],
       ['..', 'export'],
       ['a\u0000b', 'a-b'],
-      ['', 'export-2'],
+      ['', 'export-upload-2'],
     ] as const) {
       expect(await post({ name }, 'x')).toStrictEqual({ status: 200, text: join(exports, storedName) });
     }

@@ -1,6 +1,6 @@
 /** Finds a setting in a text that a diff may have reformatted, so that its position in the stored value is no help. */
 
-import { listKeyNames } from '#core/model/ignored-fields.ts';
+import { listKeyNames } from '#core/model/setting-address.ts';
 import type { SettingTexts } from '#core/model/value-details.ts';
 
 /** A setting and its values on the left (`a`) and on the right (`b`). */

@@ -2,7 +2,7 @@
 
 import type { FieldChange } from '../change/field-change.ts';
 import { isSecretName } from '../../secrets.ts';
-import { ITEM_NAME_FIELDS } from '../item-names.ts';
+import { identifyItem, listNameFields } from '../item-names.ts';
 import type { Field } from '../model.ts';
 
 /** A setting that differs between a source and a target. */
@@ -41,13 +41,9 @@ const HARMLESS_NAME = /^[\p{L}\p{N}_./ -]{1,100}(?::\d{1,5})?$/u;
  * @param scalars The scalars directly in the item, by key.
  */
 export function nameListItem(listKey: string, scalars: ReadonlyMap<string, string>): string {
-  const keys = ITEM_NAME_FIELDS.map((group) => group.filter((key) => scalars.has(key))).find(
-    ({ length }) => length > 0,
-  );
-  if (keys === undefined || isSecretName(listKey)) return '';
-
+  const keys = listNameFields((key) => scalars.has(key));
   const isHarmless = keys.every((key) => !isSecretName(key) && HARMLESS_NAME.test(scalars.get(key) ?? ''));
-  return isHarmless ? keys.map((key) => `${key}=${scalars.get(key)}`).join(',') : '';
+  return isHarmless && !isSecretName(listKey) ? identifyItem(scalars) : '';
 }
 
 /** For each of the source's names, returns the target's field for the closest earlier name that both have. */

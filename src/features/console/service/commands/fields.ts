@@ -2,7 +2,7 @@
 
 import { EMPTY_BYTES } from '#core/base/bytes.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
-import { isSingleFieldJsonPath, parseJsonPath, type JsonPath } from '#core/filter/json-path.ts';
+import { isSingleAddress, parseAddress, type SettingAddress } from '#core/model/setting-address.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import { TimeSlicer, type TimeSlicedTask } from '#core/tasks/time-slicer.ts';
@@ -37,10 +37,10 @@ const REFUSAL_TEXTS: Readonly<Record<FieldRefusalReason, ConsoleTextKey>> = {
   unwritable: 'fieldUnwritable',
 };
 
-function readFieldPath(call: CommandInvocation): JsonPath {
+function readFieldPath(call: CommandInvocation): SettingAddress {
   const field = call.args.text('--field');
-  const steps = parseJsonPath(field);
-  if (steps === null || steps.length === 0 || !isSingleFieldJsonPath(steps)) {
+  const steps = parseAddress(field);
+  if (steps === null || steps.length === 0 || !isSingleAddress(steps)) {
     throw createUsageError('badFieldPath', { field });
   }
   return steps;

@@ -3,7 +3,7 @@
  * encoding.
  */
 
-import { isSingleFieldJsonPath, parseJsonPath, type JsonPath } from '#core/filter/json-path.ts';
+import { isSingleAddress, parseAddress, type SettingAddress } from '#core/model/setting-address.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import type { FieldChange } from '#core/values/fields/change-fields.ts';
@@ -33,8 +33,8 @@ const decodeJsonValue = (data: Uint8Array | null): JsonDocument | null =>
  *
  * @throws ConsoleError if `keys` is not a valid JSON path.
  */
-function readJsonPath(keys: string): JsonPath {
-  const path = ['', '.', '$.'].includes(keys) ? [] : parseJsonPath(keys);
+function readJsonPath(keys: string): SettingAddress {
+  const path = ['', '.', '$.'].includes(keys) ? [] : parseAddress(keys);
   if (path === null) throw createUsageError('badJsonPath', { keys });
   return path;
 }
@@ -44,9 +44,9 @@ function readJsonPath(keys: string): JsonPath {
  *
  * @throws ConsoleError if the path could select several fields.
  */
-function readDefinitePath(keys: string): JsonPath {
+function readDefinitePath(keys: string): SettingAddress {
   const path = readJsonPath(keys);
-  if (!isSingleFieldJsonPath(path)) throw createUsageError('jsonPathNotUnique', { keys });
+  if (!isSingleAddress(path)) throw createUsageError('jsonPathNotUnique', { keys });
   return path;
 }
 

@@ -5,7 +5,8 @@ import { COMMON_LENS_TEXTS } from '../kit/texts.ts';
 import type { LensQuestionAndAnswer, LensColumn, LensFinding, LensTable } from '../../contract.ts';
 import { fillTemplate } from '#core/base/keyed-message.ts';
 import type { LensTemplate } from '../kit/templates.ts';
-import { selectJsonFields, getJsonFieldText, parseJsonTree, parseJsonPath } from '#core/filter/json-path.ts';
+import { selectJsonFields, getJsonFieldText, parseJsonTree } from '#core/filter/json-path.ts';
+import { parseAddress } from '#core/model/setting-address.ts';
 import { createFieldMatcher } from '#core/filter/field-matcher.ts';
 import { evaluateFilterInSteps } from '#core/filter/matcher.ts';
 import { unescapeValue } from '#core/filter/unescape.ts';
@@ -255,7 +256,7 @@ class CustomLensEvaluator {
       return SECRET_MASK;
     if (show === 'value') return maskAndTruncateValue(relativePath, text);
     const json = parseJsonTree(text);
-    const fields = json === null ? [] : selectJsonFields(json, parseJsonPath(show) ?? []);
+    const fields = json === null ? [] : selectJsonFields(json, parseAddress(show) ?? []);
     // A JSON path such as `$.*` does not contain the names of the fields that it selects. So check the name of each
     // selected field, and mask the value if the name suggests a secret.
     const values = fields.map((field) =>

@@ -7,7 +7,7 @@ import { parse, printParseErrorCode, type ParseError } from 'jsonc-parser';
 import * as v from 'valibot';
 import { getErrorText, joinMessages, type KeyedMessage } from '#core/base/keyed-message.ts';
 import { listFilterConditions } from '#core/filter/filter.ts';
-import { parseJsonPath } from '#core/filter/json-path.ts';
+import { parseAddress } from '#core/model/setting-address.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { createGlobPattern } from '#core/filter/text-pattern.ts';
 import { TONE_BY_SEVERITY, findSeverityOfTone, SEVERITIES } from '#core/model/severity.ts';
@@ -79,7 +79,7 @@ const ShowSchema = v.pipe(
   v.check(
     (text) =>
       text.startsWith('$')
-        ? parseJsonPath(text) !== null
+        ? parseAddress(text) !== null
         : text.includes('{') || CUSTOM_LENS_ZNODE_ATTRIBUTES.some((keyword) => keyword === text),
     toIssue('invalidShow', { keywords: CUSTOM_LENS_ZNODE_ATTRIBUTES.join(', ') }),
   ),

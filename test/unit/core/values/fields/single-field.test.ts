@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { parseJsonPath } from '#core/filter/json-path.ts';
+import { parseAddress } from '#core/model/setting-address.ts';
 import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
 import { MAX_SETTINGS_LENGTHS } from '#core/values/fields/read-settings.ts';
 import { locateScalar, replaceScalar } from '#core/values/fields/single-field.ts';
 
 const replace = (text: string, path: string, value: string) =>
-  runSlicedTaskWithoutPausing(replaceScalar(text, parseJsonPath(path)!, value));
+  runSlicedTaskWithoutPausing(replaceScalar(text, parseAddress(path)!, value));
 
 function read(text: string, path: string): string {
-  const located = runSlicedTaskWithoutPausing(locateScalar(text, parseJsonPath(path)!));
+  const located = runSlicedTaskWithoutPausing(locateScalar(text, parseAddress(path)!));
   return 'reason' in located ? located.reason : located.scalar.value;
 }
 
@@ -21,12 +21,12 @@ it.each([
   ['a=old', 'one\ntwo\n\n', 'one\ntwo\n'],
   ['a: |\n  old\n', 'n3w\n', 'n3w\n'],
 ])('in %j, the content %j of a file sets the field to %j', (text, input, expected) => {
-  const result = runSlicedTaskWithoutPausing(replaceScalar(text, parseJsonPath('a')!, input, { isFromFile: true }));
+  const result = runSlicedTaskWithoutPausing(replaceScalar(text, parseAddress('a')!, input, { isFromFile: true }));
   expect('text' in result ? read(result.text, 'a') : result).toBe(expected);
 });
 
 it('reads one line of several pairs as Java does in a znode named *.properties', () => {
-  const located = runSlicedTaskWithoutPausing(locateScalar('a=1 b=2', parseJsonPath('a')!, '/app.properties'));
+  const located = runSlicedTaskWithoutPausing(locateScalar('a=1 b=2', parseAddress('a')!, '/app.properties'));
   expect(located).toMatchObject({ scalar: { value: '1 b=2' } });
 });
 
@@ -105,7 +105,7 @@ describe('replacing a scalar', () => {
   });
 
   it.each(['012345', '12:30', 'NO'])('refuses %s over a number, unless it is to be a string', (value) => {
-    const asString = replaceScalar('a: 5', parseJsonPath('a')!, value, { isString: true });
+    const asString = replaceScalar('a: 5', parseAddress('a')!, value, { isString: true });
 
     expect(replace('a: 5', 'a', value)).toEqual({ reason: 'misread' });
     expect(runSlicedTaskWithoutPausing(asString)).toMatchObject({ text: `a: "${value}"`, newType: 'string' });
@@ -119,7 +119,7 @@ describe('replacing a scalar', () => {
     ['a: first\nb:\n- c', 'a: "x #2"\nb:\n- c'],
     ['{"a":"first"}', '{"a":"x #2"}'],
   ])('in a znode named *.properties, turns %j into %j', (text, expected) => {
-    const task = replaceScalar(text, parseJsonPath('a')!, 'x #2', { name: '/app/db.properties' });
+    const task = replaceScalar(text, parseAddress('a')!, 'x #2', { name: '/app/db.properties' });
     expect(runSlicedTaskWithoutPausing(task)).toMatchObject({ text: expected });
   });
 

@@ -1,7 +1,8 @@
 /** Tests the shared JSON path parser, and JSON edits that preserve all other bytes. */
 
 import { expect, test } from 'vitest';
-import { selectJsonFields, parseJsonTree, parseJsonPath } from '#core/filter/json-path.ts';
+import { selectJsonFields, parseJsonTree } from '#core/filter/json-path.ts';
+import { parseAddress } from '#core/model/setting-address.ts';
 import { listChildFields } from '#core/values/fields/model.ts';
 import {
   changeJson,
@@ -13,7 +14,7 @@ import {
 
 function setField(text: string, path: string, value = '7'): string | null {
   const document = parseJson(text)!;
-  const change = planJsonSet(document, parseJsonPath(path)!, parseJson(value)!);
+  const change = planJsonSet(document, parseAddress(path)!, parseJson(value)!);
   return change && changeJson(document, [change], '/a');
 }
 
@@ -29,7 +30,7 @@ test.each([
   ['$', []],
   ['[""]', ['']],
 ])('the path %s has the keys %j', (path, keys) => {
-  expect(parseJsonPath(path)?.map(({ key }) => key)).toEqual(keys);
+  expect(parseAddress(path)?.map(({ key }) => key)).toEqual(keys);
 });
 
 test.each([
@@ -46,12 +47,12 @@ test.each([
   'a[0]b',
   String.raw`a\.b`,
   'a...b',
-])('%j is not a path', (path) => expect(parseJsonPath(path)).toBeNull());
+])('%j is not a path', (path) => expect(parseAddress(path)).toBeNull());
 
 test('an array index finds the same item in dot and bracket notation', () => {
   const root = parseJsonTree('{"a":[5,6]}')!;
   expect(
-    ['a.1', '$.a[1]', 'a.x'].map((path) => selectJsonFields(root, parseJsonPath(path)!)[0]?.value as unknown),
+    ['a.1', '$.a[1]', 'a.x'].map((path) => selectJsonFields(root, parseAddress(path)!)[0]?.value as unknown),
   ).toEqual([6, 6, undefined]);
 });
 
@@ -99,7 +100,7 @@ test.each([
   ['c.x', ['3']],
 ])('reading %s finds %j', (path, expected) => {
   const document = parseJson('{"c":{"r.ms":1,"x":2,"x":3}}')!;
-  expect(findJsonFields(document, parseJsonPath(path)!).map((field) => getSourceText(document, field))).toEqual(
+  expect(findJsonFields(document, parseAddress(path)!).map((field) => getSourceText(document, field))).toEqual(
     expected,
   );
 });

@@ -1,0 +1,38 @@
+/** Reads the two values of a znode for the protections. */
+
+import { listKeyNames, relaxSpelling } from '../../model/setting-address.ts';
+import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
+import { decodeValueForTextEditing } from '../../values/editable-text.ts';
+import type { Field } from '../../values/fields/model.ts';
+import { readSettings } from '../../values/fields/read-settings.ts';
+import type { NodeRecord } from '../record.ts';
+import { chooseSyntaxName } from './copy-settings.ts';
+import type { ComparedValues } from './ports.ts';
+
+export interface ValueSide {
+  /** It is empty without a znode, and null if the value cannot be decoded. */
+  readonly text: string | null;
+  /** It is empty if the text has no settings. */
+  readonly documents: readonly Field[];
+}
+
+export const decodeText = (record: NodeRecord | null): string | null =>
+  record?.data?.length ? (decodeValueForTextEditing(record.data)?.text ?? null) : '';
+
+export function* readSide(text: string | null, absolutePaths: readonly string[]): TimeSlicedTask<ValueSide> {
+  const settings = text ? yield* readSettings(text, chooseSyntaxName(absolutePaths)) : 'unparsable';
+  return { text, documents: typeof settings === 'string' ? [] : settings.documents };
+}
+
+export function* readSides({ a, b, absolutePaths }: ComparedValues): TimeSlicedTask<readonly [ValueSide, ValueSide]> {
+  return [yield* readSide(decodeText(a), absolutePaths), yield* readSide(decodeText(b), absolutePaths)];
+}
+
+/** Returns a test of whether a text has the last name of a key, in any spelling. An undecodable one may have it. */
+export function createNameTest(texts: readonly (string | null)[]): (key: string) => boolean {
+  const relaxed = texts.flatMap((text) => (text === '' ? [] : [text && relaxSpelling(text)]));
+  return (key) => {
+    const name = relaxSpelling(listKeyNames(key).at(-1) ?? '');
+    return relaxed.some((text) => text === null || text.includes(name));
+  };
+}
