@@ -7,6 +7,7 @@ import { useConnectionsStore } from '#app/connections/view/stores/connections.ts
 import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import { VIRTUAL_ROW_PX } from '#app/shared/view/components/patterns/table-rows.ts';
 import { startTransfer } from '#app/tree/view/stores/paste.ts';
+import { listNamedSettings } from '../support/setting-names.ts';
 import { click, waitFor, waitForText } from './support/controls.ts';
 import {
   checkRows,
@@ -15,6 +16,7 @@ import {
   listNames,
   listRows,
   listSelected,
+  mark,
   openComparison,
   openCopy,
   openRestore,
@@ -177,4 +179,74 @@ test('a restore ignores marks', async () => {
     });
   });
   expect(listSelected()).toEqual(['app', 'db.url', 'pool']);
+});
+
+async function copyAll(read: (path: string) => string, pool: string): Promise<void> {
+  await click('Copy to /b');
+  await click('Select all differences');
+  await waitForPlan();
+  await waitForPlan();
+  await click(/^Copy \d+ (znode|setting)/);
+  await waitFor(() => expect(read(pool)).toContain('new'));
+}
+
+test('every name that reads a generated setting also marks it, in each syntax and layout', async () => {
+  const settings = listNamedSettings(170, 4);
+  const znodes: Znodes = Object.assign({}, ...settings.map((each) => each.znodes), { zz: ['new', 'old'] });
+  const { read } = await openComparison(znodes, { ...setup, marks: settings.map(({ field }) => field) });
+  await copyAll(read, '/b/zz');
+
+  const paths = Object.keys(znodes);
+  expect(paths.map((path) => read(`/b/${path}`))).toEqual(
+    paths.map((path) => znodes[path]![0]!.replace('STAGING', 'PROD')),
+  );
+});
+
+test('a marked key or znode that only one side has is folded, and is neither added nor removed', async () => {
+  const { read } = await openComparison(
+    { app: ['debug=true\npool=new\n', 'ssl.enabled=true\npool=old\n'], trace: ['on', null], tls: [null, 'on'] },
+    { environment: 'development' },
+  );
+  await mark('Mark in these znodes', 'debug', 'ssl.enabled', 'trace', 'tls');
+  await waitFor(() => expect(listNames()).toEqual(['app', 'pool']));
+  await click('Show 4 expected');
+  await copyAll(read, '/b/app');
+  expect(['app', 'trace', 'tls'].map((name) => read(`/b/${name}`))).toEqual([
+    'ssl.enabled=true\npool=new\n',
+    'missing',
+    'on',
+  ]);
+});
+
+test('a key or a znode that was marked for its value is listed once it is missing', async () => {
+  await openComparison({ app: ['db.url=a\npool=1\n', 'pool=1\nlog=on\n'], host: ['a', null] }, setup);
+  expect(listNames()).toEqual(['app', 'db.url', 'log', 'host']);
+});
+
+test('the name of a list item with a marked znode needs its own tick, and its other fields do not', async () => {
+  const routes = [0, 1].flatMap((index) => [
+    [`routes[${index}]`, ['', '']],
+    [`routes[${index}]/id`, index === 0 ? ['b', 'a'] : ['a', 'b']],
+    [`routes[${index}]/order`, ['new', 'old']],
+    [`routes[${index}]/uri`, ['STAGING', 'PROD']],
+  ]);
+  const marked = [0, 1].map((index) => ({ znode: `routes[${index}]/uri`, key: '*' }));
+  const { read } = await openComparison(Object.fromEntries(routes), { ...setup, marks: marked });
+  await copyAll(read, '/b/routes[1]/order');
+  expect(['id', 'uri'].map((name) => read(`/b/routes[0]/${name}`))).toEqual(['a', 'PROD']);
+});
+
+test('a mark in indexed properties stores the name of its item', async () => {
+  const { harness } = await openComparison({ app: both((host) => `ds[0].name=a\nds[0].uri=${host}\n`) });
+  await mark('Mark in this znode', 'ds[0].uri');
+  await waitForText('No unexpected differences');
+
+  const profileId = (await harness.call('profiles.list', {}))[0]!.id;
+  const pair = [
+    { profileId, path: '/a' },
+    { profileId, path: '/b' },
+  ] as const;
+  expect(await harness.call('compare.listExpected', { pair: [...pair] })).toEqual([
+    { znode: 'app', key: 'ds[name=a].uri' },
+  ]);
 });

@@ -92,6 +92,9 @@ const ANY_PART: KeyPart = { kind: 'any', text: '*', name: '*' };
 
 export const toIndexPart = (index: number | string): KeyPart => ({ kind: 'index', text: `${index}`, name: `${index}` });
 
+/** `hosts.0` is the same as `hosts[0]`. */
+const isIndex = ({ text }: KeyPart): boolean => /^\d+$/.test(text);
+
 const toItemPart = (text: string): KeyPart => ({ kind: 'item', text, name: text, fields: parseItemName(text) });
 
 function splitStep(step: string): KeyPart[] {
@@ -117,7 +120,7 @@ function splitAddressStep({ key, deep, isItem }: AddressStep): KeyPart[] {
   let parts = [ANY_PART];
   if (typeof key === 'number') parts = [toIndexPart(key)];
   if (typeof key === 'string') parts = isItem ? [toItemPart(key)] : splitName(key);
-  return parts.map((part, at) => (deep && at === 0 ? { ...part, deep } : part));
+  return parts.map((part, at) => ({ ...part, deep: deep && at === 0, isJoined: at < parts.length - 1 }));
 }
 
 /** Splits a whole key. A comparison also lists keys that are no valid address, such as one that ends with a space. */
@@ -148,7 +151,7 @@ export function matchesPart(wanted: KeyPart, part: KeyPart): boolean {
 
 /** Like `matchesPart`, but a list item of which too little is known may be the wanted one. */
 export function mayMatchPart(wanted: KeyPart, part: KeyPart): boolean {
-  if (wanted.kind === 'index' && part.kind === 'item') return true;
+  if (isIndex(wanted) && part.kind === 'item') return true;
   if (wanted.fields === undefined || part.kind === 'name') return matchesPart(wanted, part);
   return wanted.fields.entries().every(([field, value]) => (part.fields?.get(field) ?? value) === value);
 }
@@ -190,5 +193,6 @@ export const toSuffix = (protection: readonly KeyPart[]): KeyPart[] =>
 
 /** Returns the names by which a key's parts appear in a text: `routes`, `shop` and `uri` for `routes[id=shop].uri`. */
 export function listKeyNames(key: string): string[] {
-  return splitKey(key).flatMap(({ kind, text, fields }) => (kind === 'name' ? text : [...(fields?.values() ?? [])]));
+  const parts = splitKey(key).filter((part) => part.kind !== 'any' && !isIndex(part));
+  return parts.flatMap(({ text, fields }) => (fields === undefined ? text : [...fields.values()]));
 }

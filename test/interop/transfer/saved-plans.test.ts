@@ -454,7 +454,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'saved plans', () => {
   });
 
   test('--ignore-field refuses each write that cannot keep the setting', async () => {
-    const existing = { 'a.xml': '<password>real</password>', 'lacks.yml': 'db:\n  pool: 1\n', 'db.password': 'real' };
+    const existing = { 'a.xml': '<password>real</password>', 'lacks.yml': 'db:\n  pool: 1\n' };
     await create({ shop: '', 'shop/gone.yml': yaml(1, 'real') });
     await create(Object.fromEntries(Object.entries(existing).map(([name, data]) => [`shop/${name}`, data])));
     const before = await readValues();

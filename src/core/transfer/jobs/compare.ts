@@ -97,13 +97,17 @@ export async function runCompareJob(
       if (listsStats && item && item.action !== 'same') item = { ...item, stats: listStats(pair) };
 
       if (item === null) run.report.count('leave', 'below');
-      else run.report.add(item, item.action === 'leave');
-      if (item?.ignored && item.action === 'same' && item.warnings === undefined) run.report.ignored++;
-      for (const kind of item?.warnings ?? []) run.report.warn(kind, toAbsolutePath('/', pair.path));
+      else reportComparedZnode(run, item);
       run.count(pair.path, item?.dataLength ?? 0);
     }
   }
   counterRules.differing.visit(null);
+}
+
+function reportComparedZnode({ report }: TransferJobRun, item: JobNodeResult): void {
+  report.add(item, item.action === 'leave');
+  if (item.ignored && item.action === 'same' && item.warnings === undefined) report.ignored++;
+  for (const kind of item.warnings ?? []) report.warn(kind, toAbsolutePath('/', item.path));
 }
 
 /** Returns the absolute path of a subtree. For an export, that is where it was read. */

@@ -100,7 +100,8 @@ export function* isInRenamedItem(matcher: IgnoredFieldMatcher, values: ComparedV
   const [a = [], b = []] = splitZnodePath(values).map((parts) => parts.filter(({ kind }) => kind === 'index'));
 
   for (const [at, { 0: index, index: start }] of [...values.path.matchAll(/\[\d+\]/g)].entries()) {
-    const [first, second] = [a[at]?.fields, b[at]?.fields];
+    const first = a[at]?.fields;
+    const second = b[at]?.fields;
     if (first === undefined || second === undefined) continue;
 
     const names = [first, second].map(identifyItem);

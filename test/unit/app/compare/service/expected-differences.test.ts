@@ -81,7 +81,7 @@ test('seen from above, marks cover only their own subtree, and can be removed', 
   await harness.call('compare.changeExpected', { pair: marked, add: MARKS, remove: [] });
 
   const marks = await harness.call('compare.listExpected', { pair: above });
-  const listKeys = (znode: string) => new IgnoredFieldMatcher(marks).listAll(znode).map(({ key }) => key);
+  const listKeys = (znode: string) => new IgnoredFieldMatcher(marks).listAll(znode).map(({ field }) => field.key);
   expect(['eu', 'eu/shop/app', 'eu/db/host', 'us/db/host'].map((znode) => listKeys(znode).sort())).toEqual([
     ['env'],
     ['env', 'pool'],
@@ -91,4 +91,17 @@ test('seen from above, marks cover only their own subtree, and can be removed', 
 
   await harness.call('compare.changeExpected', { pair: above, add: [], remove: marks.slice(1) });
   expect(await harness.call('compare.listExpected', { pair: marked })).toEqual([ENV]);
+});
+
+test.each([
+  ['/exports/app-upload-2.yml', [ENV]],
+  ['/exports/app-2.yml', []],
+])('the marks of the upload app.yml apply to %s as %j', async (file, expected) => {
+  const harness = createServiceHarness();
+  const withFile = (name: string): SubtreePair => [
+    { profileId: null, file: name, path: '/' },
+    { profileId: 'one', path: '/prod' },
+  ];
+  await harness.call('compare.changeExpected', { pair: withFile('/exports/app.yml'), add: [ENV], remove: [] });
+  expect(await harness.call('compare.listExpected', { pair: withFile(file) })).toEqual(expected);
 });

@@ -71,7 +71,7 @@ export const compareMessages = {
   },
   expected: {
     mark: 'Expected to differ',
-    hint: 'Marks the selected keys, so that their different values do not count, and no copy changes them unless you select their own rows.',
+    hint: 'Marks the selected keys, so that these differences do not count, and no copy changes them unless you select their own rows.',
     inThis: 'Mark in this znode',
     inThese: 'Mark in these znodes',
     inAll: 'Mark in all znodes',

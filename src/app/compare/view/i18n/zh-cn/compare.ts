@@ -69,7 +69,7 @@ export const compareMessages: TranslationOf<typeof en.compareMessages> = {
   },
   expected: {
     mark: '预期不同',
-    hint: '标记所选的键后，其值不同将不计为差异；除非单独选中所在的行，复制不会修改它们。',
+    hint: '标记所选的键后，这些差异将不再计入；除非单独选中所在的行，复制不会修改它们。',
     inThis: '在此节点中标记',
     inThese: '在这些节点中标记',
     inAll: '在所有节点中标记',

@@ -1,0 +1,186 @@
+/** Tests on Apache's server that `--ignore-field` keeps what it names in every layout, and is never silent. */
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { formatIgnoredField } from '#core/model/ignored-fields.ts';
+import { listNamedSettings } from '../../support/setting-names.ts';
+import { at, create, MIRROR, OVERWRITE, readValues, run, runJson, useScriptServer, world } from './script-support.ts';
+
+useScriptServer();
+
+type Znodes = Record<string, readonly [string | null, string | null]>;
+
+async function createSides(znodes: Znodes): Promise<void> {
+  for (const [side, root] of ['a', 'b'].entries()) {
+    const values = Object.entries(znodes).flatMap(([path, both]) =>
+      both[side] === null ? [] : [[`${root}/${path}`, both[side]]],
+    );
+    await create({ [root]: '', ...Object.fromEntries(values) });
+  }
+}
+
+const readTarget = async () =>
+  Object.fromEntries(
+    Object.entries(await readValues()).flatMap(([path, data]) =>
+      path.startsWith('b/') ? [[path.slice(2), data]] : [],
+    ),
+  );
+const ignore = (...keys: string[]): string[] => keys.flatMap((key) => ['--ignore-field', key]);
+const copy = (...flags: string[]): string[] => ['copy', ...at('/a'), ...at('/b'), ...flags];
+const diff = (...flags: string[]): string[] => ['diff', ...at('/a'), ...at('/b'), ...flags];
+
+test('every name that reads a generated setting also keeps it, in each syntax and layout', async () => {
+  const settings = listNamedSettings(169, 12);
+  const znodes: Znodes = Object.assign({}, ...settings.map((each) => each.znodes));
+  const flags = ignore(...settings.map(({ field }) => formatIgnoredField(field)));
+  expect(settings.length).toBeGreaterThan(250);
+  await createSides(znodes);
+
+  expect(await runJson(copy(...OVERWRITE, ...flags))).toMatchObject({ code: 0, warnings: [] });
+  const expected = Object.entries(znodes).map(([path, [source]]) => [path, source!.replace('STAGING', 'PROD')]);
+  expect(await readTarget()).toEqual(Object.fromEntries(expected));
+  expect(await run(diff(...flags))).toMatchObject({ code: 0 });
+});
+
+const list = (...items: string[]): string => `ds:\n${items.map((item) => `  - {${item}}\n`).join('')}`;
+
+describe('a list in another order', () => {
+  const source = list('name: b, password: s2, pool: 2', 'name: a, password: s1, pool: 2');
+  const target = list('name: a, password: p1, pool: 1', 'name: b, password: p2, pool: 1');
+
+  test('refuses an index, and the suggested name then works', async () => {
+    await createSides({ app: [source, target] });
+    const { code, err } = await run(copy(...OVERWRITE, ...ignore('ds[0].password')));
+    expect([code, await readTarget()]).toEqual([2, { app: target }]);
+    expect(err).toContain('use ds[name=a].password');
+
+    expect(await run(copy(...OVERWRITE, ...ignore('ds[name=a].password')))).toMatchObject({ code: 0 });
+    expect(await readTarget()).toEqual({ app: source.replace('s1', 'p1') });
+    expect((await run(['get', ...at('/b/app'), '--field', 'ds[name=a].password'])).out).toContain('p1');
+  });
+
+  test('keeps the value of each item, also if the items have no names', async () => {
+    const unnamed = (text: string): string => text.replaceAll('name', 'user').replaceAll(/, pool: \d/g, '');
+    await createSides({ app: [source, target], unnamed: [unnamed(source), unnamed(target)] });
+    expect(await run(copy(...OVERWRITE, ...ignore('ds[*].password')))).toMatchObject({ code: 0 });
+
+    const kept = source.replace('s1', 'p1').replace('s2', 'p2');
+    expect(await readTarget()).toEqual({ app: kept, unnamed: unnamed(kept) });
+  });
+
+  test('is refused where each key is a znode, but another field of an item may change', async () => {
+    const toRoute = (index: number, ids: readonly [string, string]): Znodes => ({
+      [`routes[${index}]`]: ['', ''],
+      [`routes[${index}]/id`]: ids,
+      [`routes[${index}]/path`]: ['/new', '/old'],
+      [`routes[${index}]/uri`]: ['STAGING', 'PROD'],
+    });
+    await createSides({ ...toRoute(0, ['b', 'a']), ...toRoute(1, ['a', 'b']), ...toRoute(2, ['c', 'c']) });
+
+    for (const key of ['routes[*].uri', '/**/uri:*', '/routes[0]/uri:*']) {
+      const { code, err } = await run(copy(...OVERWRITE, ...ignore(key)));
+      expect([key, code, err.includes('routes[2]')]).toEqual([key, 2, false]);
+    }
+    expect(await run(copy(...OVERWRITE, ...ignore('routes[id=c].uri')))).toMatchObject({ code: 0 });
+    expect(await readTarget()).toMatchObject({
+      'routes[2]/path': '/new',
+      'routes[2]/uri': 'PROD',
+      'routes[1]/uri': 'STAGING',
+    });
+  });
+});
+
+test('an item whose name is ignored too, and a key in another spelling, keep their values', async () => {
+  await createSides({
+    hosts: [list('host: s, password: s, pool: 2'), list('host: p, password: p, pool: 1')],
+    omitted: [list('name: a, pool: 2'), list('name: a, password: p, pool: 1')],
+    spelled: ['db:\n  jdbcUrl: s\n  pool: 2\n', 'db:\n  jdbc_url: p\n  pool: 1\n'],
+  });
+  expect(await run(copy(...OVERWRITE, ...ignore('ds[0].host', 'ds[0].password', 'db.jdbc-url')))).toMatchObject({
+    code: 0,
+  });
+  expect(await readTarget()).toEqual({
+    hosts: list('host: p, password: p, pool: 2'),
+    omitted: list('name: a, password: p, pool: 2'),
+    spelled: 'db:\n  jdbc_url: p\n  pool: 2\n',
+  });
+});
+
+describe('where each key is a znode', () => {
+  const target = {
+    db: '',
+    'db/password': 'a=b',
+    'db/url': 'PROD',
+    old: '',
+    'old/mail': '',
+    'old/mail/password': 'PROD',
+    'old/x': '1',
+    pool: '1',
+  };
+
+  function importYaml(text: string, ...flags: string[]): string[] {
+    writeFileSync(join(world.home, 'app.yml'), text);
+    return ['import', join(world.home, 'app.yml'), ...at('/b'), ...MIRROR, ...flags];
+  }
+
+  test('a protected znode stays with its ancestors, and one that only the source has is refused', async () => {
+    await createSides(Object.fromEntries(Object.entries(target).map(([path, data]) => [path, [null, data]])));
+    const flags = ignore('db.*', '*.password');
+    const refused = await run(importYaml('db:\n  url: s\n  user: s\npool: 2\n', ...flags));
+    expect([refused.code, await readTarget()]).toEqual([2, target]);
+    expect(refused.err).toContain('db/user');
+
+    expect(await run(importYaml('db:\n  url: s\n  password: c=d\npool: 2\n', ...flags))).toMatchObject({ code: 0 });
+    const { 'old/x': _deleted, ...kept } = target;
+    expect(await readTarget()).toEqual({ ...kept, pool: '2' });
+  });
+
+  test('a key does not cover a document, or the whole job, because of a name', async () => {
+    const document = ['mail:\n  host: s\npool: 2\n', 'mail:\n  host: p\npool: 1\n'] as const;
+    await createSides({
+      mail: ['', ''],
+      'mail/data': document,
+      'mail/other.yml': ['pool: 2', 'pool: 1'],
+      pool: ['2', '1'],
+    });
+    expect(await run(copy(...OVERWRITE, ...ignore('mail.*', 'b.*')))).toMatchObject({ code: 0 });
+    expect(await readTarget()).toEqual({
+      mail: '',
+      'mail/data': 'mail:\n  host: p\npool: 2\n',
+      'mail/other.yml': 'pool: 2',
+      pool: '2',
+    });
+  });
+});
+
+describe('an argument that matches nothing', () => {
+  const yaml = (password: string, pool: number): string => `db:\n  password: ${password}\n  pool: ${pool}\n`;
+
+  test('is refused with the right one if the job would change what it nearly names', async () => {
+    await createSides({ 'app.yml': [yaml('s', 2), yaml('p', 1)] });
+    const mistakes = [
+      'password',
+      'db.pasword',
+      'dbpassword',
+      '*password*',
+      'db.password,db.host',
+      'db/password',
+      'db:password',
+      '/app:db.password',
+      '/*.yml:db.password',
+    ];
+    const { code, err } = await run(copy(...OVERWRITE, ...ignore(...mistakes)));
+    expect([code, await readTarget()]).toEqual([2, { 'app.yml': yaml('p', 1) }]);
+    expect(err.match(/matches nothing; use (?:\/app.yml:)?db.password/g)).toHaveLength(mistakes.length);
+  });
+
+  test('only warns otherwise, even with --quiet, and an unchanged match counts', async () => {
+    await createSides({ 'app.yml': [yaml('p', 2), yaml('p', 1)], 'new.yml': ['db:\n  password2: s\n', null] });
+    const others = ['mail.host', '/billing.yml:db.pool', 'db.pol.x'];
+    const { code, err } = await run(copy(...OVERWRITE, '--quiet', ...ignore('db.password', ...others)));
+    expect([code, (await readTarget())['app.yml']]).toEqual([0, yaml('p', 2)]);
+    expect(err.match(/3 ignored fields match no setting/g)).toHaveLength(1);
+    expect(err).toContain(others.join(', '));
+  });
+});
