@@ -5,6 +5,7 @@ import { createSeededRandom } from '#core/base/random.ts';
 import { parseJsonPath } from '#core/filter/json-path.ts';
 import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
 import { replaceScalar } from '#core/values/fields/single-field.ts';
+import { findYamlProblem } from '#core/values/syntax/yaml-syntax.ts';
 import { createSettingsPair } from '../../support/random-settings.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { copyEachSetting, findWrongCopies, readAsApplications } from '../../support/settings-readers.ts';
@@ -43,6 +44,17 @@ const TEMPLATES = [
   ['properties', 'a x\nz 1', 'a'],
   ['properties', 'z=1\na', 'a'],
 ] as const;
+/** Between them, these have every kind of token. */
+const DOCUMENTS = [
+  `# head\nserver:\n  port: 8080 # http\n\n  name: "a b"\n  tag: 'c'\n  empty:\nlist:\n  - one two\n    three\n  - k: v\n`,
+  'a: |\n  one\n\n  two\nb: >- # c\n  three\nc: &x\n  d: 1\ne: *x\n---\nf: "x\n  y"\ng: [\n  1,\n  2\n]',
+  'a:\r\n  b: |\r\n    x\r\n  c: [d, "e", {}]\r\n',
+];
+const INSERTIONS = ['\t', '\n\t', '\t\n', '\n  \t\n', '\n\t# c\n', ...'\0\x1b\x7f\x86\ufeff\uffff\u00a0 #"%'];
+const OTHER_TEXTS = [
+  ...['a: [/b?c=d]', 'a: {b: :8080}', 'a: ["/b?c", b:8080]\nb: /b?c\nc: :8080', 'a: !!str\t1', '{\n\t"a": 1\n}'],
+  ...['a: x\u2028y', 'a: "x\u2028y"', 'a: "x"\u2028\nb: y\x85', '# a\u2029b\nc: 1', '# a\n\ufeff# b\nc: 1', 'a: 😀'],
+];
 
 describeWithPrerequisites(['java', 'maven'], 'an application', () => {
   test('reads a typed value exactly as it was typed', async () => {
@@ -73,6 +85,23 @@ describeWithPrerequisites(['java', 'maven'], 'an application', () => {
     const { wrong, checkedCount } = await findWrongCopies(copies);
     expect(wrong).toEqual([]);
     expect(checkedCount).toBeGreaterThan(1_000);
+  }, 180_000);
+
+  test('rejects exactly the YAML that the syntax check reports', async () => {
+    const edited = DOCUMENTS.flatMap((text) =>
+      Array.from({ length: text.length + 1 }, (_, at) =>
+        INSERTIONS.map((inserted) => text.slice(0, at) + inserted + text.slice(at)),
+      ),
+    );
+    const texts = [...edited.flat(), ...OTHER_TEXTS];
+    const readings = await readAsApplications(texts.map((text) => ({ syntax: 'yaml', text })));
+    const { accepted = [], rejected = [] } = Object.groupBy(texts, (_, at) =>
+      readings[at]!.plain === null ? 'rejected' : 'accepted',
+    );
+
+    expect(rejected.filter((text) => findYamlProblem(text) === null)).toEqual([]);
+    expect(accepted.filter((text) => findYamlProblem(text) !== null)).toEqual([]);
+    expect(Math.min(accepted.length, rejected.length)).toBeGreaterThan(500);
   }, 180_000);
 
   test('SnakeYAML accepts and rejects the same samples as our parser', async () => {

@@ -5,8 +5,7 @@ import { computed, shallowRef, watch, type ComputedRef } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { decodeUtf8Text } from './utf8-text.ts';
 import {
-  findDuplicateKeyProblem,
-  findValueSyntaxProblem,
+  findEditProblem,
   type ValueSyntaxInput,
   type ValueSyntaxProblem,
 } from '#core/values/syntax/value-syntax.ts';
@@ -31,9 +30,6 @@ const CHECK_DELAY_MS = 300;
 /** Returns the text of a value, or an empty string if it has none. */
 export const toTextForSyntaxCheck = (data: Uint8Array | null): string => (data && decodeUtf8Text(data)?.text) ?? '';
 
-const findProblem = async (input: ValueSyntaxInput): Promise<ValueSyntaxProblem | null> =>
-  (await findValueSyntaxProblem(input, WINDOW_PARSERS)) ?? findDuplicateKeyProblem(input, checkDuplicateKeysInWorker);
-
 /** @param getInput Returns null while there is no text to check. */
 export function useSyntaxCheck(getInput: () => ValueSyntaxInput | null): SyntaxCheck {
   const { t } = useText();
@@ -50,7 +46,7 @@ export function useSyntaxCheck(getInput: () => ValueSyntaxInput | null): SyntaxC
   });
 
   async function check(current: ValueSyntaxInput | null): Promise<ValueSyntaxProblem | null> {
-    const result = await (current && findProblem(current));
+    const result = await (current && findEditProblem(current, WINDOW_PARSERS, checkDuplicateKeysInWorker));
     if (current === input.value) [checked, found.value] = [current, result];
     running = null;
     return result;

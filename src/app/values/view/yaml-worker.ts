@@ -4,8 +4,8 @@
  */
 
 import { findNewDuplicateKey, type DuplicateKeyRequest } from '#core/values/syntax/duplicate-keys.ts';
-import { findYamlFault } from '#core/values/syntax/yaml-syntax.ts';
+import { findYamlProblem } from '#core/values/syntax/yaml-syntax.ts';
 
 self.addEventListener('message', ({ data }: MessageEvent<string | DuplicateKeyRequest>) =>
-  self.postMessage(typeof data === 'string' ? findYamlFault(data) : findNewDuplicateKey(data)),
+  self.postMessage(typeof data === 'string' ? findYamlProblem(data) : findNewDuplicateKey(data)),
 );

@@ -5,13 +5,13 @@ import { findJsonSyntaxProblem, offsetToLineColumn, type JsonSyntaxErrorKind } f
 import { isPropertiesName } from '../properties-text.ts';
 import { detectTextKind, type TextValueKind } from '../text-kind.ts';
 import type { DuplicateKey, DuplicateKeyRequest } from './duplicate-keys.ts';
-import type { YamlErrorKind, YamlFault } from './yaml-syntax.ts';
+import type { YamlProblem } from './yaml-syntax.ts';
 import type { XmlErrorKind, XmlSyntaxProblem } from './xml-text.ts';
 
 /** The window runs the parsers in a worker. A check resolves to `unchecked` if it fails or runs out of time. */
 type ParserCheck<Request, Result> = (request: Request) => Promise<Result | 'unchecked' | null>;
 
-export type YamlChecker = ParserCheck<string, YamlFault>;
+export type YamlChecker = ParserCheck<string, YamlProblem>;
 export type DuplicateKeyChecker = ParserCheck<DuplicateKeyRequest, DuplicateKey>;
 
 /** The parsers that are too large to load before they are needed. */
@@ -36,7 +36,7 @@ interface Fault {
   readonly key:
     | `jsonProblem.${JsonSyntaxErrorKind}`
     | `xmlProblem.${XmlErrorKind}`
-    | `yamlProblem.${YamlErrorKind}`
+    | `yamlProblem.${YamlProblem['fault']}`
     | 'badUnicodeEscape'
     | 'duplicateKey'
     | 'unchecked';
@@ -60,6 +60,9 @@ export const MAX_SYNTAX_CHECK_LENGTH = 2_000_000;
 const TEMPLATE_TAG = /\{\{.{0,200}?\}\}|\{%.{0,200}?%\}|<%.{0,200}?%>|\$\{.{0,200}?\}/g;
 /** Matches a comment that starts a logical line, or a backslash with what it escapes. */
 const PROPERTIES_TOKEN = /^[ \t\f]*[#!].*|\\(?:u[\da-fA-F]{4}|\r?\n[ \t\f]*[#!]?|[^])/gm;
+
+/** Whether the settings can be read in spite of a problem. The application may have a more tolerant parser, too. */
+export const isStrayCharacter = ({ key }: Pick<Fault, 'key'>): boolean => key.startsWith('yamlProblem.stray');
 
 /** In a znode with this extension, `key: value` is a property and not YAML. */
 const isPropertiesFile = (text: string, path: string): boolean =>
@@ -106,7 +109,7 @@ async function findFault(text: string, format: TextValueKind, parsers: SyntaxPar
 /** Replaces each template tag with a number of the same length, or with spaces if its line has only tags. */
 const maskTemplateTags = (text: string): string =>
   text.replace(/.+/g, (line) =>
-    line.replace(TEMPLATE_TAG, '').trim() === ''
+    line.trim() !== '' && line.replace(TEMPLATE_TAG, '').trim() === ''
       ? ' '.repeat(line.length)
       : line.replace(TEMPLATE_TAG, (tag) => '1'.repeat(tag.length)),
   );
@@ -131,7 +134,8 @@ export async function findValueSyntaxProblem(
 
   let storedFault = text === previous ? fault : await check(previous);
   // `{{ x }}` happens to be valid YAML, so such a template need not have an error.
-  const mayBeTemplate = storedFault !== null || (format === 'yaml' && previous.includes('{{'));
+  const isStoredUnreadable = storedFault !== null && !isStrayCharacter(storedFault);
+  const mayBeTemplate = isStoredUnreadable || (format === 'yaml' && previous.includes('{{'));
   if (mayBeTemplate && previous.search(TEMPLATE_TAG) !== -1) {
     fault = await check(maskTemplateTags(text));
     if (fault === null) return null;
@@ -139,6 +143,8 @@ export async function findValueSyntaxProblem(
   }
 
   const { lineText, ...problem } = locate(text, fault);
+  if (isStrayCharacter(fault)) return { ...problem, isNew: storedFault === null };
+
   const stored = storedFault && locate(previous, storedFault);
   return {
     ...problem,
@@ -166,4 +172,16 @@ export async function findDuplicateKeyProblem(
 
   const { line, column } = offsetToLineColumn(text, found.at);
   return { key: 'duplicateKey', line, column, firstLine: offsetToLineColumn(text, found.firstAt).line, isNew: true };
+}
+
+/** Returns the syntax error of an edited text, or else a key that the edit has repeated. Never rejects. */
+export async function findEditProblem(
+  input: ValueSyntaxInput,
+  parsers: SyntaxParsers,
+  checkKeys: DuplicateKeyChecker,
+): Promise<ValueSyntaxProblem | null> {
+  const problem = await findValueSyntaxProblem(input, parsers);
+  if (problem !== null && !isStrayCharacter(problem)) return problem;
+
+  return (await findDuplicateKeyProblem(input, checkKeys)) ?? problem;
 }

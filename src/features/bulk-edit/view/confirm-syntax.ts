@@ -2,7 +2,7 @@
 
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { ask } from '#app/values/view/mask-questions.ts';
-import { findDuplicateKeyProblem, findValueSyntaxProblem } from '#core/values/syntax/value-syntax.ts';
+import { findEditProblem } from '#core/values/syntax/value-syntax.ts';
 import { checkDuplicateKeysInWorker, WINDOW_PARSERS } from '#app/values/view/yaml-checker.ts';
 import { formatPathsInText } from '#core/values/readable-names.ts';
 import type { ValueChangePreview } from './preview-rows.ts';
@@ -15,10 +15,7 @@ export async function confirmNewSyntaxErrors(
   const broken: { readonly path: string; readonly line: number }[] = [];
 
   for (const { path, getTexts } of previews) {
-    const input = { path, ...getTexts() };
-    const problem =
-      (await findValueSyntaxProblem(input, WINDOW_PARSERS)) ??
-      (await findDuplicateKeyProblem(input, checkDuplicateKeysInWorker));
+    const problem = await findEditProblem({ path, ...getTexts() }, WINDOW_PARSERS, checkDuplicateKeysInWorker);
     if (signal.aborted) return false;
     if (problem?.isNew || problem?.key === 'unchecked') broken.push({ path, line: problem.line });
   }

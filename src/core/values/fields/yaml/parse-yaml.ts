@@ -1,6 +1,6 @@
 /**
  * The only YAML parser. It accepts what SnakeYAML does, which is more than YAML 1.2; scripts/lib/patch-js-yaml.mjs
- * adapts the library to that. No alias is expanded.
+ * adapts the library to that. It also reads past the characters that stray-characters.ts reports. No alias is expanded.
  */
 
 import { parseEvents, type Event } from 'js-yaml';
@@ -38,13 +38,17 @@ const MAX_PARSER_DEPTH = 2 * MAX_FIELD_DEPTH + 10;
 export function parseYaml(text: string, { isLenient = false }: YamlOptions = {}): ParsedYaml {
   let events: Event[];
   try {
-    events = parseEvents(hideToleratedCharacters(text, isLenient), { maxDepth: MAX_PARSER_DEPTH });
+    events = parseYamlEvents(text, isLenient);
   } catch (error) {
     return { fault: describeYamlError(text, error) };
   }
 
   return buildYamlTree(text, events, isLenient ? keepInvalidEscapes : undefined);
 }
+
+/** @throws The library's error, if the text has a fault. */
+export const parseYamlEvents = (text: string, isLenient = false): Event[] =>
+  parseEvents(hideToleratedCharacters(text, isLenient), { maxDepth: MAX_PARSER_DEPTH });
 
 /** The library only finds offsets in the result, which has the same length. The values come from the real text. */
 function hideToleratedCharacters(text: string, isLenient: boolean): string {

@@ -1,14 +1,14 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
 import { findXmlSyntaxProblem } from '#core/values/syntax/xml-text.ts';
-import { findYamlFault } from '#core/values/syntax/yaml-syntax.ts';
+import { findYamlProblem } from '#core/values/syntax/yaml-syntax.ts';
 import { MAX_MERGE_BYTES, mergeValues, type MergeSides } from '#app/values/view/merge-values.ts';
 import { createWorkerQueue } from '#app/values/view/worker-queue.ts';
 
 vi.mock('#app/values/view/merge-in-worker.ts', () => import('../../../../support/merge-without-worker.ts'));
 vi.mock('#app/values/view/yaml-checker.ts', () => ({
   WINDOW_PARSERS: {
-    checkYaml: (text: string) => Promise.resolve(text.includes('slow') ? 'unchecked' : findYamlFault(text)),
+    checkYaml: (text: string) => Promise.resolve(text.includes('slow') ? 'unchecked' : findYamlProblem(text)),
     checkXml: (text: string) => Promise.resolve(findXmlSyntaxProblem(text)),
   },
 }));

@@ -1,5 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { DIRECT_PARSERS } from '#core/values/syntax/broken-value.ts';
+import { encodeUtf8 } from '#core/base/utf8.ts';
+import { DIRECT_PARSERS, findSyntaxHazard } from '#core/values/syntax/broken-value.ts';
 import { findNewDuplicateKey } from '#core/values/syntax/duplicate-keys.ts';
 import {
   findDuplicateKeyProblem,
@@ -7,6 +8,7 @@ import {
   MAX_SYNTAX_CHECK_LENGTH,
   type ValueSyntaxInput,
 } from '#core/values/syntax/value-syntax.ts';
+import { findYamlFault } from '#core/values/syntax/yaml-syntax.ts';
 import { createYamlChecker, YAML_CHECK_TIMEOUT_MS } from '#app/values/view/yaml-checker.ts';
 
 const YAML = 'host: db\nport: 8080\n';
@@ -101,6 +103,47 @@ describe('a stored template', () => {
   test('is needed for a tag to be skipped', async () => {
     expect(await check('a: {{ x }}:80\nb: 1')).toMatchObject({ line: 1 });
     expect(await check(`{"a": \${x}}`, { previous: `{"a": "\${x}"}` })).toMatchObject({ line: 1 });
+  });
+});
+
+describe('a character that only SnakeYAML rejects', () => {
+  const findHazard = (previous: string | null, text: string) =>
+    findSyntaxHazard({ path: '/a', data: encodeUtf8(text), previous: previous === null ? null : encodeUtf8(previous) });
+  const WITH_TAB = `host: \${db}\n\t\nport: 8080\n`;
+
+  test.each([
+    ['host: db\nport:\t8081\n', 'strayTab', 'line 2, column 6: a tab'],
+    ['host: db\n\t\nport: 8081\n', 'strayTab', 'line 2, column 1: a tab'],
+    ['host: db\n\t# note\nport: 8081\n', 'strayTab', 'line 2, column 1: a tab'],
+    ['host: db\nport: \x1b8081\n', 'strayControl', 'line 2, column 7: a control character'],
+    ['host: db\nport: 8081\0\n', 'strayControl', 'line 2, column 11: a control character'],
+    ['host: db\nport: [:8081]\n', 'strayIndicator', 'line 2, column 8'],
+  ])('is reported in %j, which stays readable', async (text, fault, position) => {
+    const detail = `invalid YAML at ${position}`;
+
+    expect(await check(text)).toMatchObject({ key: `yamlProblem.${fault}`, line: 2, isNew: true });
+    expect(await findHazard(YAML, text)).toEqual({ kind: 'brokenSyntax', detail });
+    expect(await findHazard(null, text)).toEqual({ kind: 'invalidSyntax', detail });
+    expect(findYamlFault(text)).toBeNull();
+  });
+
+  test.each([
+    [WITH_TAB, WITH_TAB.replace('8080', '8081')],
+    ['host: db\nport:\t8080\n', 'host: db\nport:\t8081\n'],
+  ])('only warns if %j had one already', async (previous, text) => {
+    expect(await check(text, { previous })).toMatchObject({ line: 2, isNew: false });
+    expect(await findHazard(previous, text)).toMatchObject({ kind: 'invalidSyntax' });
+  });
+
+  test.each(['a: [x', `a: [\${x}]`, 'port: 1'])('does not excuse the new line %j', async (line) => {
+    expect(await findHazard(WITH_TAB, WITH_TAB + line)).toMatchObject({
+      kind: 'brokenSyntax',
+      detail: expect.stringContaining('line 4') as string,
+    });
+  });
+
+  test.each(['host: a\tb\t# c\td\nport: "\t"\n', '\0\0\0\x05'])('%j has none', async (text) => {
+    expect(await findHazard(YAML, text)).toBeNull();
   });
 });
 
