@@ -191,3 +191,9 @@ export function findTopmostPaths(paths: ReadonlySet<string>): string[] {
         .some((ancestor) => paths.has(ancestor)),
   );
 }
+
+/** Returns the path as the server sees it. A chroot may be empty or `/`. */
+export function prependChroot(chroot: string, path: string): string {
+  if (chroot === '' || chroot === '/') return path;
+  return path === '/' ? chroot : `${chroot}${path}`;
+}

@@ -1,7 +1,7 @@
 /** Finds the subtree of an export that stands for a live znode, as `/app/state` does in an export of `/`. */
 
 import { compareInTraversalOrder, toRelativePath } from '../model/relative-path.ts';
-import { isInSubtree } from '../model/znode-path.ts';
+import { isInSubtree, prependChroot } from '../model/znode-path.ts';
 import type { ExportFileMetadata } from './source.ts';
 
 /** Matches `zk-1:2181,zk-2:2181/kafka`, and captures its chroot. */
@@ -18,8 +18,6 @@ export interface LivePlace {
 }
 
 type PathBatches = AsyncIterable<readonly { readonly path: string }[]>;
-
-const toServerPath = (chroot: string, path: string): string => (path === '/' ? chroot || '/' : chroot + path);
 
 /**
  * Returns the path of a live znode relative to the export's root. The result is null unless that root is a proper
@@ -39,8 +37,8 @@ export async function findSubtreeInExport(
 function listCandidates({ source, root, changes, deletion }: ExportOrigin, place: LivePlace): string[] {
   if (source === null || root === null || changes !== undefined || deletion === true) return [];
 
-  const target = toServerPath(place.chroot, place.path);
-  const roots = listPossibleChroots(source, place).map((chroot) => toServerPath(chroot, root));
+  const target = prependChroot(place.chroot, place.path);
+  const roots = listPossibleChroots(source, place).map((chroot) => prependChroot(chroot, root));
   if (roots.includes(target)) return [];
   return roots.filter((each) => isInSubtree(target, each)).map((each) => toRelativePath(each, target));
 }
@@ -49,8 +47,14 @@ function listCandidates({ source, root, changes, deletion }: ExportOrigin, place
 function listPossibleChroots(source: string, { name, chroot }: LivePlace): string[] {
   if (source === name) return [chroot];
 
+  const recorded = findRecordedChroot(source);
+  return recorded === null ? [...new Set(['', chroot])] : [recorded];
+}
+
+/** Returns the chroot in the `source` of an export, or null if that is not a connect string. */
+export function findRecordedChroot(source: string): string | null {
   const match = CONNECT_STRING.exec(source);
-  return match === null ? [...new Set(['', chroot])] : [match[1]?.replace(/\/$/, '') ?? ''];
+  return match && (match[1]?.replace(/\/$/, '') ?? '');
 }
 
 async function hasPath(batches: PathBatches, wanted: string): Promise<boolean> {

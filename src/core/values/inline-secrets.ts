@@ -8,8 +8,28 @@ import { findInSql } from './sql-secrets.ts';
 const URL_PASSWORD = /:\\?\/\\?\/[^\s:/@"]{0,200}:([^\s/@"]+(?:@[^\s/@"'?,;&<]+){0,5})(?=@)/dg;
 /** Captures the password after a user with `@`, as in `smtp://ann@test.org:pw1@mail`, but not a port. */
 const PASSWORD_AFTER_EMAIL = /:\\?\/\\?\/[\w.+-]{1,200}@[\w.-]{1,200}\\?:(?!\d{1,5}[,;?])([^\s/@"]{1,200})@/dg;
-/** Captures a password with a slash, as in `s3a://id:a/b@bucket`, but not a port with a path. */
-const PASSWORD_WITH_SLASH = /:\\?\/\\?\/[\w.-]{2,200}\\?:(?!\d{1,5}\/)([\w+=-]{1,200}\/[\w+=/-]{1,200})@\w/dg;
+/** Captures a password with a slash, as in `s3a://id:a/b@bucket`, but not a port or its placeholder with a path. */
+const PASSWORD_WITH_SLASH =
+  /(?<!file):\\?\/\\?\/[\w.%+-]{0,200}\\?:(?!\d{1,5}[\\/,;?#]|[$#]?\{)([^\s"'<@/]{0,200}\/[^\s"'<@]{0,200})@[\w$[]/dg;
+/** Captures one that starts like a port, if a host follows it, as in `postgres://app:12/ab@db/shop`. A web path may have `@`. */
+const PASSWORD_LIKE_PORT =
+  /(?<!https?\\?):\\?\/\\?\/[\w-]{0,200}\\?:(\d{1,5}\\?\/[^\s"'<@?;]{0,200})@[\w.-]{1,200}\\?(?:\/|:\d{2,5}\b)/dg;
+/** Captures the password in `app:pw1@mq`. A URL, and an address such as `mailto:ann@test.org`, have none there. */
+const LOGIN_AT_HOST =
+  /(?!(?:jdbc|mailto|sips?)\\?:)[\w.@${}-]{1,200}\\?:(?![^\s"',@]{0,200}\/\\?\/)([^\s"',<]{1,200})@(?!sha\d)[\w.${}-]{1,200}/;
+/** A port shows that this is an address, whatever its name. */
+const LOGIN_WITH_PORT = new RegExp(String.raw`(?<![^\s"'=,;>[(])${LOGIN_AT_HOST.source}\\?:(?:\d{2,5}\b|\$)`, 'dg');
+export const ADDRESS_NAME =
+  /(?:addr|address|addresses|(?:host|server|node|broker|endpoint|ur[il])s?|proxy)(?:\[\d+\])?/;
+/** Without a port, the name must show it. Other addresses of a list may come first. */
+const LOGIN_AFTER_ADDRESS_NAME = new RegExp(
+  String.raw`(?<=${ADDRESS_NAME.source}\\?["']? ?(?:[=>]|: |":)[ \\"'[]{0,9}(?:[^\s"',]{1,200}, ?){0,9})${LOGIN_AT_HOST.source}`,
+  'dgi',
+);
+/** The same for the value of a znode with such a name. */
+export const LOGIN_IN_ADDRESSES = new RegExp(String.raw`(?<=^|, ?)${LOGIN_AT_HOST.source}`, 'dg');
+/** Captures the community in a line of snmpd.conf, such as `rocommunity pw1 10.0.0.0/8`. */
+const SNMP_COMMUNITY = /^[ \t]{0,200}(?:r[ow]community6?|snmp-server community)[ \t]{1,200}([^\s=:]\S*)/dgm;
 /** Captures the password of a ShardingSphere user without a named host, such as `my-app@%:pw1` or `- app@:pw1`. */
 const ANY_HOST_PASSWORD =
   /(?:\w@[\d.]{0,20}%|^ {0,200}- ["']?[\w.-]{1,200}@)\\?:((?:[^\s"'<,\]]|[,\]](?![\s"']|$)|<(?!\/))+)/dgm;
@@ -114,11 +134,17 @@ export const FORM_HINT = new RegExp(
     .join('|'),
 );
 
+const LOGIN_HINT = /@(?<=:[^\s"',<]{1,200}@)/;
+
 /** Most texts lack a pattern's hint, which is faster to search for. */
 const PATTERNS: readonly (readonly [hint: RegExp, pattern: RegExp])[] = [
   [/@/, URL_PASSWORD],
   [/@/, PASSWORD_AFTER_EMAIL],
   [/@/, PASSWORD_WITH_SLASH],
+  [/@/, PASSWORD_LIKE_PORT],
+  [LOGIN_HINT, LOGIN_WITH_PORT],
+  [LOGIN_HINT, LOGIN_AFTER_ADDRESS_NAME],
+  [/community/, SNMP_COMMUNITY],
   [/@/, URL_TOKEN],
   [/@/, REDIS_URL_PASSWORD],
   [/[@%]\\?:/, ANY_HOST_PASSWORD],

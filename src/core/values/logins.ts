@@ -4,7 +4,7 @@ import { looksGenerated, toWords } from './secret-names.ts';
 
 /** Every name of such a setting has one of these. */
 export const LOGIN_NAME_HINT =
-  /digest|auth|key|identity|salt|pepper|crypt|cookie|licen[cs]e|sign|user[s_]|payload|info|(?:\b|_)[as]k\b/i;
+  /digest|auth|key|identity|salt|pepper|crypt|cookie|licen[cs]e|sign|user[s_]|payload|info|communit|(?:\b|_)[as]k\b/i;
 
 /** Matches Storm's `auth.payload`, Confluent's `basic.auth.user.info`, and the like. Any value of theirs is a secret. */
 const CREDENTIAL_NAME =
@@ -16,6 +16,10 @@ const KEY_MATERIAL_NAME =
 const LOGIN_NAME = /(?:^| )(?:digest|auth ?info|auth data|identity)$/;
 /** Matches `redis.auth` and a mailbox's `authCode`, but not the `client-auth` of TLS, or a switch such as `requireAuth`. */
 const AUTH_NAME = /(?:^| )(?<!(?:client|require|enable|disable|skip|use|no) )auth$|(?:^| )auth (?:code|value)$/;
+/** Matches the password of SNMP, as in `snmp.community`, `rocommunity` or `readCommunityString`. */
+const COMMUNITY_NAME = /(?:^| )(?:r[ow]|snmp)?communit(?:y(?: string)?|ies(?: \d+)?)$/;
+/** Matches a link, such as that to a project's community. */
+const LINK = /^https?\\?:/;
 /** A generated value is a secret under these names, such as `routing_key`, `cookie.hash` or `oss.sk`. */
 const TOKEN_NAME = /(?:^| )(?:keys?\d*|auth|cookie|licen[cs]e|sign|signature|[as]k|crypto?|encrypt)(?: |$)/;
 const DESCRIPTION_NAME = / (?:class|name|path|file|location|ur[il]|client id)$/;
@@ -47,6 +51,7 @@ const ANY_LOGIN_NAME = [
   KEY_MATERIAL_NAME,
   LOGIN_NAME,
   AUTH_NAME,
+  COMMUNITY_NAME,
   TOKEN_NAME,
   USERS_NAME,
   /authorization$/,
@@ -65,7 +70,8 @@ export function suggestsLogin(name: string): boolean {
   if (!LOGIN_NAME_HINT.test(name)) return false;
 
   const words = toWords(name);
-  return [CREDENTIAL_NAME, KEY_MATERIAL_NAME, LOGIN_NAME, AUTH_NAME, /authorization$/].some((each) => each.test(words));
+  const names = [CREDENTIAL_NAME, KEY_MATERIAL_NAME, LOGIN_NAME, AUTH_NAME, COMMUNITY_NAME, /authorization$/];
+  return names.some((each) => each.test(words));
 }
 
 export const isUserAndPassword = (value: string): boolean => USER_AND_PASSWORD.test(value);
@@ -96,6 +102,7 @@ function isBareCredential(value: string): boolean {
 function holdsLogin(words: string, value: string): boolean {
   if (CREDENTIAL_NAME.test(words) || KEY_MATERIAL_NAME.test(words)) return true;
   if (LOGIN_NAME.test(words)) return isUserAndPassword(value);
+  if (COMMUNITY_NAME.test(words)) return !LINK.test(value);
   if (words.endsWith('cookie') && COOKIE.test(value)) return true;
 
   if (AUTH_NAME.test(words)) return isBareCredential(value);

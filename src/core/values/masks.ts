@@ -36,10 +36,12 @@ const MARGIN_AND_KEY_START = /(?:^|[\r\n])[ \t#!-]*["']?[\w./[\]-]*$/;
 const OPEN_FLOW_MAP = /(?:^|[:-] )\{(?:[^{}\n]*,)? ?$/;
 /** Matches another pair or option, which ends the value in a string such as `"DB_PASSWORD=a b"`. A password may have `&b=`. */
 const NEXT_PAIR_IN_STRING = /\s-|\s[\w.-]{1,200}=|[,;][\w. -]{1,200}=|;(?=\\?")/;
+/** Matches `${{ a.b }}`, `${a}` or `{a}`, whose spaces and braces do not end a value. */
+const PLACEHOLDER = /\$\{\{[^}"\n]{1,200}\}\}|\$?\{[^}"\n]{1,200}\}/;
 const BLOCK_HEADER = /[|>][+-]?\r?\n +|\s*/y;
 
 /** Matches the start of a ClickHouse table's metadata, whose keys are columns. */
-const CLICKHOUSE_METADATA = /^metadata format version: \d+\ndate column: /m;
+const CLICKHOUSE_METADATA = /^metadata format version: \d+$/m;
 const CLICKHOUSE_KEY = /\n(?:primary|partition|sorting) $/;
 const BARE_KEY = /(?:^|\.)key$/;
 /** Matches a value of one line that is no map or list. */
@@ -84,7 +86,7 @@ function listInlineEnds(before: string, lead: string): RegExp[] {
 function getInlinePattern(before: string, lead: string, kind: TextValueKind): RegExp {
   const ends = [/\\?"|'(?![^\s,;)\]}])|<\/|\]\]>|[\r\n]|$/, ...listInlineEnds(before, lead)];
   if (kind === 'json') ends.push(/(?<!\\)\\[nr]/);
-  return new RegExp(String.raw`(?:\$?\{[^}"\n]{1,200}\})?[^]*?(?=${ends.map(({ source }) => source).join('|')})`, 'y');
+  return new RegExp(String.raw`(?:${PLACEHOLDER.source})?[^]*?(?=${ends.map(({ source }) => source).join('|')})`, 'y');
 }
 
 function findEnclosedText(pattern: RegExp, text: string, start: number): SecretSpan | undefined {

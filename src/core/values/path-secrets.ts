@@ -1,5 +1,6 @@
 /** Finds the secrets that a znode's path shows together with its value, where the path alone does not. */
 
+import { ADDRESS_NAME, findMatches, LOGIN_IN_ADDRESSES } from './inline-secrets.ts';
 import { locateLogin } from './login-secrets.ts';
 import { LOGIN_NAME_HINT } from './logins.ts';
 import { CONFIGURATION_EXTENSION, isSecretName } from './secret-names.ts';
@@ -15,6 +16,7 @@ const KAFKA_SHAPE = /"config"\s*:|SCRAM-|stored_key=/;
 export const LIST_ITEM_VALUE = /(?:\[\d+\]|[./]\d{1,3})[./]value$/i;
 /** Matches a text with at least one setting, in any syntax. */
 const HAS_SETTING = /^\s*[<{]|^[ \t-]*["']?[\p{L}\w.[\]/-]+["']? *(?:=(?!=|\s*$)|:(?:\s|$))/mu;
+const ADDRESS_PATH = new RegExp(`${ADDRESS_NAME.source}$`, 'i');
 
 function isDamagedJson(text: string): boolean {
   if (!/^\s*\{/.test(text)) return false;
@@ -35,6 +37,10 @@ export function isProductSecret(path: string, text: string | undefined): boolean
 
 /** Spring names a property after its znode's path. A few levels are enough to recognise it. */
 export const toSettingName = (path: string): string => path.split('/').slice(-4).join('.');
+
+/** Returns the passwords in the value of a znode such as `rabbitmq/addresses`. */
+export const findAddressPasswords = (text: string, path: string): SecretSpan[] =>
+  text.includes('@') && ADDRESS_PATH.test(path) ? findMatches(text, LOGIN_IN_ADDRESSES) : [];
 
 /** Returns the secret in the value of a znode such as `zk/digest` or `config/users/ann`, or null. */
 export function findPathSecret(text: string, path: string): SecretSpan | null {

@@ -21,7 +21,7 @@ const WORD_PROPERTY_WORDS = / (?:header|style|format|algorithm|mode|issuer|audie
 const WORDS_VALUE = /^[A-Za-z][A-Za-z_ .-]{0,40}(?:256|384|512)?$/;
 /** Matches the words of a name such as `token.expireTime`, whose number is a property of a secret. `one-time` is not. */
 const QUANTITY_WORDS =
-  / (?:(?:expir\w+|valid\w*|refresh|life|lock) time|expir\w+(?: in)?|validity|lifetime|interval|max age|(?:milli)?seconds|millis|ms|minutes|hours|days|count|length|size)$/;
+  / (?:(?:expir\w+|valid\w*|refresh|life|lock) time|expir\w+(?: in)?|validity|lifetime|interval|max age|(?:milli)?seconds|millis|ms|minutes|hours|days|count|length|size|delay|period|duration|backoff|skew|leeway|retries|attempts|limit|threshold|capacity)$/;
 /** Matches a limit such as `max_tokens`, which counts tokens. */
 const TOKEN_COUNT_WORDS = /(?:^| )(?:max|min|num)(?: \w+)? tokens$/;
 /** Matches a switch such as `MYSQL_ALLOW_EMPTY_PASSWORD`. */
@@ -46,6 +46,9 @@ const REFERENCES = [
   /^\$\$?(?:[A-Z]+_)+(?:PASSWORD|PASS|PWD?|SECRET|TOKEN|KEY|INFO|SOURCE)$/,
   /^\{\{-? *\.Values\.[\w.]+(?: *\| *\w+)* *-?\}\}$/,
   /^\{\{(?: [A-Za-z_][\w.]* | ?\.[A-Za-z_][\w.]* ?)\}\}$|^\$\([A-Z][A-Z\d_]*\)$/,
+  /^\$\{\{ *[A-Za-z_][\w-]*(?:\.[\w-]+)+ *\}\}$/,
+  // Maven and Symfony replace `@mail.password@` and `%mail.password%`.
+  /^([@%])[a-z][a-z_-]*\d?(?:\.[a-z][a-z_-]*\d?)+\1$/,
   /^(?:\/run\/secrets\/|classpath:)[\w./-]+$/,
 ];
 

@@ -46,8 +46,8 @@ export const CONFIGURATION_EXTENSION = /\.(?:ya?ml|properties|json|xml|toml|ini|
 const VARIANT_WORDS = /(?: (?:dev|test|qa|uat|stag(?:e|ing)|prod|production|local|default|old|new|bak|backup|v?\d+))+$/;
 /** Matches the words that name a rule or a program, as in `password-policy.yml`. */
 const TOPIC_WORDS = /\b(?:password|token) (?:polic(?:y|ies)|rules?|reset|bucket|service|server)$/;
-/** Matches a product's name such as `satoken`, but not a kind of token such as `accesstoken`. */
-const PRODUCT_WORD = /\b(?!access|admin|api|app|auth|bearer|bot|git|oauth|refresh|session|user)[a-z]+token\b/;
+/** Matches a product's name such as `satoken` or `sa-token`, but not a kind of token such as `accesstoken`. */
+const PRODUCT_WORD = /\b(?!access|admin|api|app|auth|bearer|bot|git|oauth|refresh|session|user)(?:[a-z]+|sa )token\b/;
 
 /**
  * Whether a name such as `satoken.yml` or `password-policy.yml` is that of a file about secrets, and not of secrets.

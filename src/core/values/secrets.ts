@@ -7,7 +7,7 @@ import { FORM_HINT, findInlineSecrets } from './inline-secrets.ts';
 import { findLogins } from './login-secrets.ts';
 import { findValueEnd, listHintedNames, listNamedValues, NAME_HINT, type NamedValue } from './named-values.ts';
 import { findNestedSecrets } from './nested-secrets.ts';
-import { findPathSecret, LIST_ITEM_VALUE } from './path-secrets.ts';
+import { findAddressPasswords, findPathSecret } from './path-secrets.ts';
 import { findInPropertiesFile } from './properties-secrets.ts';
 import { isPropertiesName } from './properties-text.ts';
 import { isSecretName } from './secret-names.ts';
@@ -66,6 +66,7 @@ export function findSecretSpans(text: string, path = '', rules?: MaskRules): Sec
     ...findNestedSecrets(text, secretNames, isSecret),
     ...(isProperties && secretNames.length > 0 ? findInPropertiesFile(text, isSecret) : []),
     ...findInlineSecrets(text, secretNames, isSecret),
+    ...findAddressPasswords(text, path),
     ...findLogins(text, hinted, isProperties, locate),
     ...findKubernetesData(text, locate),
   ];
@@ -146,15 +147,6 @@ export function maskSecretsInPath(path: string): string {
 
 /** Masks the secrets in a text, such as the `x` in `db.password=x` or `"apiToken": "x"`. */
 export const maskSecretsInText = (text: string, path = ''): string => replaceSpans(text, findSecretSpans(text, path));
-
-/** Masks the secrets in the value of the znode at `path`. The lines keep their positions, also within a secret. */
-export function maskSecretsInLines(path: string, lines: readonly string[]): string[] {
-  if (isSecretName(path.replace(/\[\d+\]/g, '')) || LIST_ITEM_VALUE.test(path)) return lines.map(() => SECRET_MASK);
-  const text = lines.join('\n');
-  return replaceSpans(text, findSecretSpans(text, path), (secret) => secret.replace(/[^\n]+/g, SECRET_MASK)).split(
-    '\n',
-  );
-}
 
 export function replaceSpans(
   text: string,

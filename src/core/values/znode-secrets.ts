@@ -6,10 +6,11 @@
 import { isSecretArgument } from './inline-secrets.ts';
 import { isIdentifierKey, readKeyName } from './key-identifiers.ts';
 import { findLoginStart, mayNameLogin, suggestsLogin } from './logins.ts';
-import { isMaskedName } from './masks.ts';
+import { findMaskedSpans, isMaskedName } from './masks.ts';
 import { findPathSecret, isProductSecret, LIST_ITEM_VALUE, toSettingName } from './path-secrets.ts';
 import { isNeverSecret, isReadableBelowSecret, isReadableValue } from './readable-settings.ts';
 import { isOrdinaryFileName, isSecretName, SECRET_NAME_HINT } from './secret-names.ts';
+import { replaceSpans, SECRET_MASK } from './secrets.ts';
 
 /** What is beside a znode, where each setting is a znode. `a[0].name` and `a[0].value` count as siblings too. */
 export interface ZnodeSiblings {
@@ -90,3 +91,12 @@ export const isSecretPath = (path: string, siblings = UNKNOWN_SIBLINGS): boolean
   isProductSecret(path, '') ||
   isSecretByName(path, undefined, siblings) ||
   isSecretBySibling(path, undefined, siblings);
+
+/** Masks the secrets in the value of the znode at `path`. The lines keep their positions, also within a secret. */
+export function maskSecretsInLines(path: string, lines: readonly string[]): string[] {
+  const text = lines.join('\n');
+  if (isSecretValue(path, text)) return lines.map(() => SECRET_MASK);
+
+  const maskEachLine = (secret: string): string => secret.replace(/[^\n]+/g, SECRET_MASK);
+  return replaceSpans(text, findMaskedSpans(text, path), maskEachLine).split('\n');
+}

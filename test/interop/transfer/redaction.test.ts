@@ -8,6 +8,7 @@ import { ORDINARY_VALUE, PLANTED_SECRET, plantSecrets } from '../../support/plan
 import { describeWithPrerequisites, requirePrerequisites } from '../../support/requirements.ts';
 import { readAsApplications } from '../../support/settings-readers.ts';
 import { CLI_PATH, runLauncherUntilExit } from '../local-ensemble/launcher-support.ts';
+import { createFolder } from '../../sim/review/command-line.ts';
 import { at, create, PRIVATE, readValues, run, useScriptServer, world } from './script-support.ts';
 
 const PARSE_XML = 'import json, sys, xml.dom.minidom as m; [m.parseString(each) for each in json.load(sys.stdin)]';
@@ -35,6 +36,37 @@ describeWithPrerequisites(['java', 'maven', 'zookeeper', 'kazoo'], 'export --red
     const documents = texts.filter(({ syntax }) => syntax === 'xml').map(({ text }) => text);
     for (const text of documents) expect(text).toContain(ORDINARY_VALUE);
     execFileSync(requirePrerequisites('kazoo').kazoo.python, ['-c', PARSE_XML], { input: JSON.stringify(documents) });
+  }, 120_000);
+
+  test('a value is hidden if only the chroot has a secret name', async () => {
+    await create({ secrets: '', 'secrets/db': 'hunter2', plain: '', 'plain/db': 'db-1' });
+    const address = (chroot: string): string => `${world.address}${world.root}/${chroot}`;
+    const file = join(world.home, 'chroot.jsonl');
+    await run(['export', address('secrets'), '/', '-o', file]);
+
+    for (const args of [
+      ['export', address('secrets'), '/', '--redact', '-o', '-'],
+      ['diff', address('plain'), '/', address('secrets'), '/', '--patch'],
+      ['diff', address('plain'), '/', file, '--patch'],
+      ['copy', address('secrets'), '/', address('plain'), '/', '--policy', 'overwrite', '--dry-run', '--patch'],
+      ['sh', address('secrets'), '--dry-run', 'set', '/db', 'other'],
+    ]) {
+      const { out, err } = await run(args);
+      expect(out + err, args.join(' ')).toMatch(/REDACTED|••••••/);
+      expect(out + err, args.join(' ')).not.toContain('hunter2');
+    }
+    expect((await run(['export', address('plain'), '/', '--redact', '-o', '-'])).out).toContain('db-1');
+
+    const placeholder = await run([
+      'import',
+      createFolder(world.home, { db: 'CHANGEME' }),
+      address('secrets'),
+      '/',
+      '--policy',
+      'overwrite',
+    ]);
+    expect(placeholder.err).toContain('--accept-placeholders');
+    expect(await readValues()).toMatchObject({ 'secrets/db': 'hunter2' });
   }, 120_000);
 
   test('the file is imported only at a new path, by the commands and by the console', async () => {

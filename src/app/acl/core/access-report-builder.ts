@@ -8,7 +8,7 @@ import { Perms, type Acl } from '#core/model/acl.ts';
 import { reportDenied, type IncompleteReasons, type MissingPart } from '#core/model/completeness.ts';
 import { comparePathsNaturally } from '#core/model/natural-order.ts';
 import { getPublicPerms } from '#core/model/public-access.ts';
-import { getParentPath } from '#core/model/znode-path.ts';
+import { getParentPath, prependChroot } from '#core/model/znode-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '#core/transfer/source.ts';
 import { isSecretValue, ORDINARY_SIBLINGS } from '#core/values/znode-secrets.ts';
 import type { AccessGroup, AccessReport } from '../contract/access-report.ts';
@@ -50,6 +50,8 @@ export interface AccessReportScope {
   readonly isPartial: boolean;
   /** Whether the subtree belongs to the server, which has its own rules for it. It then has no findings. */
   readonly isSystem: boolean;
+  /** The chroot or the export's root, whose name may suggest a secret. */
+  readonly chroot?: string;
   /** Recognises the znodes that a custom lens marks as secrets. */
   readonly isSecretZnode?: ((path: string) => boolean) | undefined;
 }
@@ -156,7 +158,9 @@ export class AccessReportBuilder {
 
   /** The report reads no data, so it knows neither a value nor a sibling's name. */
   #suggestsSecret(path: string): boolean {
-    return isSecretValue(path, undefined, ORDINARY_SIBLINGS) || this.#scope.isSecretZnode?.(path) === true;
+    const { chroot = '', isSecretZnode } = this.#scope;
+    const serverPath = prependChroot(chroot, path);
+    return isSecretValue(serverPath, undefined, ORDINARY_SIBLINGS) || isSecretZnode?.(serverPath) === true;
   }
 
   /** Makes the report incomplete if a finding about its root depends on permissions of the parent that are unknown. */

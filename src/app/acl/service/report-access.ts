@@ -36,7 +36,7 @@ export async function reportAccess(
   const parent = await readParent(source, chroot, path);
   const scope = { path, parent, isPartial: source.isPartial === true, isSystem: isSystem(path) };
   const rules = await loadRules?.().catch(() => undefined);
-  const builder = new AccessReportBuilder({ ...scope, isSecretZnode: rules?.isSecretZnode });
+  const builder = new AccessReportBuilder({ ...scope, chroot, isSecretZnode: rules?.isSecretZnode });
   await scanSubtree(context, path, ACL_FIELDS, (each, entry) => {
     // The exports of other tools may contain /zookeeper.
     if (scope.isSystem || !isSystem(each)) builder.add(each, entry);

@@ -12,6 +12,7 @@ import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import { getVirtualTablePx } from '../../shared/view/components/patterns/table-rows.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
+import { toServerPath } from '../../values/view/hidden-secrets.ts';
 
 type UndoChange = UndoPreview['items'][number] & PreviewedChange;
 
@@ -20,7 +21,7 @@ const ChangePreview = defineAsyncComponent(loadChangePreview);
 const MAX_ROWS_WITHOUT_DIFF = 6;
 const TONES: Partial<Record<string, string>> = { remove: 'text-danger', fail: 'text-danger', leave: 'text-warning' };
 
-const { preview } = defineProps<{ connectionId: string; preview: UndoPreview }>();
+const { connectionId, preview } = defineProps<{ connectionId: string; preview: UndoPreview }>();
 const emit = defineEmits<{ listed: [preview: UndoPreview] }>();
 const { t } = useText();
 const connections = useConnectionsStore();
@@ -42,7 +43,8 @@ async function listChanges(): Promise<UndoChange[]> {
     const listed: UndoChange[] = [];
     for (const item of items) {
       const { a, b } = item.values ?? {};
-      const details = a && b ? yield* listSettings(item.path, a.data, b.data) : undefined;
+      const path = toServerPath(item.connectionId ?? connectionId, item.path);
+      const details = a && b ? yield* listSettings(path, a.data, b.data) : undefined;
       listed.push({ ...item, details, getPair: item.values && (() => ({ a: a ?? null, b: b ?? null })) });
     }
     return listed;
@@ -58,9 +60,9 @@ watch(
 );
 
 function describe(change: PreviewedChange) {
-  const { action, reason, connectionId } = change as UndoChange;
+  const { action, reason, connectionId: otherId } = change as UndoChange;
   const verb = t(`history.previewActions.${action}`);
-  const connection = connections.byId.get(connectionId ?? '')?.name;
+  const connection = connections.byId.get(otherId ?? '')?.name;
   const text = connection === undefined ? verb : t('history.previewActionOn', { action: verb, connection });
   // The dialog explains this reason once, above the list.
   const notes = reason === 'onlyCopy' ? '' : describeItem({ action, reason, differences: [], message: null });

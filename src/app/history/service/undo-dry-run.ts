@@ -2,6 +2,7 @@
 
 import type { JobHandle, JobResult } from '#core/transfer/api.ts';
 import type { ValueDetails } from '#core/model/value-details.ts';
+import { addServerPaths } from '#core/transfer/server-paths.ts';
 import type { ValueComparer } from '#core/transfer/values/ports.ts';
 import type { ZnodeSiblings } from '#core/values/znode-secrets.ts';
 import { estimateEntryBytes } from './journal-entry.ts';
@@ -116,9 +117,8 @@ class UndoDryRun extends UndoRun<UndoDryRunRequest> {
     const { path } = entry;
     const a = current && { ...current, changed: false };
     const b = entry.action === 'create' ? null : { ...entry, changed: false };
-    return this.jobRun.control.slicer.run(
-      compareValues({ path, absolutePaths: [path], a, b, siblings: SECRET_SIBLINGS }),
-    );
+    const absolutePaths = addServerPaths([path], [(await this.endpoint.client()).chroot]);
+    return this.jobRun.control.slicer.run(compareValues({ path, absolutePaths, a, b, siblings: SECRET_SIBLINGS }));
   }
 
   async *#toBatches(entries: AsyncIterable<readonly PlannedUndoEntry[]>): AsyncGenerator<readonly PlannedUndoEntry[]> {

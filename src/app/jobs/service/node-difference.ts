@@ -11,6 +11,7 @@ import type { OpenFileRegistry } from '../../sources/service/opened-files.ts';
 import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
 import { toSourcePath } from '#core/transfer/mapped-subtrees.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
+import { addServerPaths } from '#core/transfer/server-paths.ts';
 import type { Clock } from '#core/base/clock.ts';
 import { TimeSlicer } from '#core/tasks/time-slicer.ts';
 import { copyStoredSettings } from '#core/transfer/values/copy-settings.ts';
@@ -62,7 +63,11 @@ export async function readZnodeFromBothJobSides(
   const { work } = job;
   if (a === null || b === null || nodeA === null || nodeB === null) return { a: nodeA, b: nodeB };
 
-  const absolutePaths = [a, b].map((side) => toAbsolutePath(side.kind === 'live' ? side.path : `/${side.below}`, path));
+  const chroots = [a, b].map((side) =>
+    side.kind === 'live' ? deps.connections.get(side.connectionId).client.chroot : '',
+  );
+  const paths = [a, b].map((side) => toAbsolutePath(side.kind === 'live' ? side.path : `/${side.below}`, path));
+  const absolutePaths = addServerPaths(paths, chroots);
   if (work.kind === 'write' && work.plan !== undefined) {
     const change = {
       path,

@@ -1,9 +1,11 @@
 /** Finds the parts of a displayed text to hide, for editors, diffs and summaries alike. */
 
+import { prependChroot } from '#core/model/znode-path.ts';
 import { findWholeValueSpans, sliceMasked, type MaskableText } from '#core/values/maskable-text.ts';
 import { findMaskedSpans } from '#core/values/masks.ts';
 import { SECRET_MASK, mergeSpans, replaceSpans, type SecretSpan } from '#core/values/secrets.ts';
 import { isSecretPath } from '#core/values/znode-secrets.ts';
+import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { defineExtensionPoint } from '../../shared/view/base/extension-point.ts';
 
 /** Each stored secret costs one search of the edited text. */
@@ -23,9 +25,13 @@ export interface HiddenSecrets {
 /** Functions that recognise a znode whose entire data is a secret, although its path does not say so. */
 export const sensitiveZnodeDetectors = defineExtensionPoint<(connectionId: string, path: string) => boolean>();
 
+/** Returns the path by which secrets are recognised. Their only secret name may be in the connection's chroot. */
+export const toServerPath = (connectionId: string | undefined, path: string): string =>
+  connectionId === undefined ? path : prependChroot(useConnectionsStore().byId.get(connectionId)?.chroot ?? '', path);
+
 /** Whether every view masks the whole value of a znode. If not, the view passes the path to `findHiddenSpans`. */
 export const isSecretZnode = (connectionId: string | undefined, path: string): boolean =>
-  isSecretPath(path) ||
+  isSecretPath(toServerPath(connectionId, path)) ||
   (connectionId !== undefined && sensitiveZnodeDetectors.items.some((detect) => detect(connectionId, path)));
 
 /** The notice and the editor scan the stored, the edited and the formatted text, which can be megabytes long. */

@@ -4,11 +4,7 @@ import { useTimeoutFn } from '@vueuse/core';
 import { computed, shallowRef, watch, type ComputedRef } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { decodeUtf8Text } from './utf8-text.ts';
-import {
-  findEditProblem,
-  type ValueSyntaxInput,
-  type ValueSyntaxProblem,
-} from '#core/values/syntax/value-syntax.ts';
+import { findEditProblem, type ValueSyntaxInput, type ValueSyntaxProblem } from '#core/values/syntax/value-syntax.ts';
 import { checkDuplicateKeysInWorker, WINDOW_PARSERS } from './yaml-checker.ts';
 
 export interface DisplayedSyntaxError extends ValueSyntaxProblem {

@@ -1,6 +1,7 @@
 /** Derives what the session can currently do with a znode from the state of the connection. ACLs are not considered. */
 
 import { computed, type ComputedRef } from 'vue';
+import { prependChroot } from '#core/model/znode-path.ts';
 import type { ZnodeSourceCapabilities } from '../../sources/contract/sources.ts';
 import { getMaxSetDataBytes } from '../../values/view/value-size.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -78,11 +79,6 @@ export function useZnodeEditRestrictions(
     };
     return previous !== undefined && isSameAccess(previous, current) ? previous : current;
   });
-}
-
-function prependChroot(chroot: string, path: string): string {
-  if (chroot === '' || chroot === '/') return path;
-  return path === '/' ? chroot : `${chroot}${path}`;
 }
 
 function getReadOnlyReasonKey(capabilities: ZnodeSourceCapabilities, isServerReadOnly: boolean) {

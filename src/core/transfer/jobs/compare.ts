@@ -11,6 +11,8 @@ import { revealsCounters } from '../counters/counter-copier.ts';
 import { checkExclusions } from '../exclusion-check.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { markOmittedZnodes } from '../omitted-znodes.ts';
+import { findRecordedChroot } from '../export-subtree.ts';
+import { addServerPaths, readChroot } from '../server-paths.ts';
 import { getSubtreeRoot, openSubtreeForReading, type OpenedSubtree } from '../read-subtree.ts';
 import { compareNodeRecords, type NodeComparison, type NodeComparisonRules, type NodeRecord } from '../record.ts';
 import { assertComparable } from '../redaction/guard.ts';
@@ -70,7 +72,10 @@ export async function runCompareJob(
     compareValues,
     comparer,
     siblings: new SiblingTracker(),
-    roots: [...roots, ...[a, b].map(getSubtreeRoot)],
+    roots: addServerPaths(
+      [...roots, ...[a, b].map(getSubtreeRoot)],
+      [await findChroot(run, a, left), await findChroot(run, b, right)],
+    ),
   };
   const formats = { a: left.file?.metadata.format, b: right.file?.metadata.format };
   const storesNull = Object.values(formats).every((format) => format !== 'dir' && format !== 'properties');
@@ -107,6 +112,10 @@ export async function runCompareJob(
 function getOriginalRoot(side: SubtreeRef, { file }: OpenedSubtree): string {
   return side.kind === 'live' ? side.path : toAbsolutePath(file?.metadata.root ?? '/', side.below);
 }
+
+/** An export that a command has made records its chroot. */
+const findChroot = async (run: TransferJobRun, side: SubtreeRef, { file }: OpenedSubtree): Promise<string> =>
+  findRecordedChroot(file?.metadata.source ?? '') ?? readChroot(run, side);
 
 const listStats = ({ a, b }: ZnodeEntryPair) => ({
   a: asNodeRecord(a)?.stat ?? null,

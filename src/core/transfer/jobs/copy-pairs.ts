@@ -7,6 +7,7 @@ import type { SubtreeRef } from '../api.ts';
 import { markOmittedZnodes } from '../omitted-znodes.ts';
 import { createSelectionWalkFilter, filterSelectedEntries } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
+import { addServerPaths } from '../server-paths.ts';
 import { asNodeRecord, isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { changesData, mapPairs, type ValueStage } from '../values/map-pairs.ts';
 import { LiveSubtreeWalker, type LiveWalkOptions } from '../walk/live-walk.ts';
@@ -31,7 +32,12 @@ type CopyStage = (pairs: ZnodePairStream, pass: CopyPass) => ZnodePairStream | u
 function inspectValues(select: (pass: CopyPass) => ValueStage | undefined): CopyStage {
   return (pairs, pass) => {
     const inspect = select(pass);
-    return inspect && mapPairs(pass, pairs, inspect);
+    if (inspect === undefined) return undefined;
+
+    const chroots = Object.values(pass.chroots);
+    return mapPairs(pass, pairs, (change, pair) =>
+      inspect({ ...change, absolutePaths: addServerPaths(change.absolutePaths, chroots) }, pair),
+    );
   };
 }
 

@@ -38,6 +38,8 @@ export interface PreparedCopy extends CopySpec {
   /** Set if the job reads everything, and can therefore tell that an exclusion matches nothing. */
   readonly exclusions: ExclusionCheck | null;
   readonly decideStrayFiles: DecideStrayFilesFn | null;
+  /** That of a file is empty. */
+  readonly chroots: { readonly from: string; readonly to: string };
   /** The size of the target, if the server had to count it. */
   readonly targetNodes: number | null;
   readonly copiesAcls: boolean;

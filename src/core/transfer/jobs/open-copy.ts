@@ -2,15 +2,18 @@
 
 import { isConfigFormat } from '../../model/config-formats.ts';
 import type { HazardKind } from '../../model/hazards.ts';
+import { prependChroot } from '../../model/znode-path.ts';
 import { getResumedKeyLayout, warnAboutKeys } from '../config-files/job-rules.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import { watchExclusions } from '../exclusion-check.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { selectMappedTargets } from '../mapped-subtrees.ts';
 import { policyAllowsRemoval } from '../options.ts';
+import type { ValueGuard } from '../ports.ts';
 import { createSelectionWalkFilter, openSubtreeForReading, type OpenedSubtree } from '../read-subtree.ts';
 import { restrictRedactedImport } from '../redaction/guard.ts';
 import type { TransferJobRun } from '../run.ts';
+import { readChroot } from '../server-paths.ts';
 import { excludeStrayFiles } from '../stray-files.ts';
 import { findOwnExportZxid, keepLaterChanges } from '../write/later-changes.ts';
 import type { ParentAclDefault } from '../write/new-acls.ts';
@@ -23,7 +26,8 @@ import { validateSource } from './validate-source.ts';
 /** A terminal asks about these before the first write, even if a script would need no option. */
 const ASKED_DESPITE_EXEMPTION: readonly HazardKind[] = ['writeFails', 'deletesMost'];
 
-type OpenedCopy = CopySpec & Pick<PreparedCopy, 'opened' | 'checkpoint' | 'exclusions' | 'decideStrayFiles'>;
+type OpenedCopy = CopySpec &
+  Pick<PreparedCopy, 'opened' | 'checkpoint' | 'exclusions' | 'decideStrayFiles' | 'chroots'>;
 
 export async function openCopy(
   run: TransferJobRun,
@@ -58,7 +62,8 @@ async function openSource(run: TransferJobRun, spec: CopySpec, checkpoint: JobCh
   const decideStrayFiles = await excludeStrayFiles(run, opened, [from, to], strayChoice);
   await validateSource(run, opened, { ...spec, only });
 
-  const copy = { ...spec, only, trimLists, opened, checkpoint, exclusions, decideStrayFiles };
+  const chroots = { from: await readChroot(run, from), to: await readChroot(run, to) };
+  const copy = { ...spec, only, trimLists, opened, checkpoint, exclusions, decideStrayFiles, chroots };
   const exempt = listExemptHazards(run, copy);
   run.hazards.accept(run.hazards.asks ? exempt.filter((kind) => !ASKED_DESPITE_EXEMPTION.includes(kind)) : exempt);
   if (!isResumed) await warnAboutKeys(run, opened, only, to.path, copy);
@@ -162,7 +167,9 @@ const checksPrivateValues = ({ options }: TransferJobRun, { review }: CopySpec):
 export function createValueChecks(copy: OpenedCopy): ValueChecks | null {
   const overwrites = policyAllowsRemoval(copy.policy);
   const format = copy.opened.file?.metadata.format;
-  const secretGuard = format === 'dir' || isConfigFormat(format) ? guardTypedSecrets : guardSecrets;
+  const guard = format === 'dir' || isConfigFormat(format) ? guardTypedSecrets : guardSecrets;
+  const secretGuard: ValueGuard = (write, tools) =>
+    guard({ ...write, path: prependChroot(copy.chroots.to, write.path) }, tools);
   const guards = [
     ...(format === 'dir' ? [guardSyntax] : []),
     ...(overwrites ? [secretGuard] : []),

@@ -36,7 +36,8 @@ export async function runRedactedExportJob(
     run.begin('running', report.counts.create);
     run.meter.bytes = 0;
     const onNode = (znode: RedactedZnode): void => reportZnode(run, znode);
-    await redactExport(scratch.input, spec.to, tools, { ...rules, signal: control.signal, report, onNode });
+    const { chroot } = await run.prepare(spec.from);
+    await redactExport(scratch.input, spec.to, tools, { ...rules, chroot, signal: control.signal, report, onNode });
     await spec.to.finish(control.signal);
   } catch (error) {
     // Nothing can resume the partial file.

@@ -7,6 +7,7 @@ import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import type { HazardKind } from '../../model/hazards.ts';
 import { compareInTraversalOrder, toAbsolutePath } from '../../model/relative-path.ts';
 import { escapeNonAscii } from '../../model/report-json.ts';
+import { prependChroot } from '../../model/znode-path.ts';
 import { throwIfCancelled } from '../../tasks/cancel.ts';
 import { hasSecretInName, redactName } from '../../values/redaction/redact-name.ts';
 import { redactValue } from '../../values/redaction/redact-value.ts';
@@ -158,9 +159,10 @@ class RedactedExportWriter {
   }
 
   addNode({ record, originalPath, siblings }: PlacedRecord): void {
-    const { report, isSecretZnode, onNode } = this.#deps;
+    const { report, chroot, isSecretZnode, onNode } = this.#deps;
     const absolute = toAbsolutePath(this.#roots.original, originalPath);
-    const value = record.data && redactValue(absolute, record.data, isSecretZnode(absolute), siblings);
+    const serverPath = prependChroot(chroot, absolute);
+    const value = record.data && redactValue(serverPath, record.data, isSecretZnode(serverPath), siblings);
     const data = value?.data ?? null;
     const dataLength = data?.length ?? 0;
 

@@ -19,6 +19,8 @@ export interface RedactedZnode {
 }
 
 export interface ExportRedactionDeps extends RedactionRules {
+  /** The chroot of the exported connection, whose name may be the only sign of a secret. */
+  readonly chroot: string;
   readonly signal: CancelSignal;
   readonly report: { warn(kind: HazardKind, path: string): void };
   readonly onNode?: (znode: RedactedZnode) => void;

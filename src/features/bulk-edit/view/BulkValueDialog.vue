@@ -6,6 +6,7 @@ import { createTextReplaceEdit, createRegexReplaceEdit, type ValueEditFn } from 
 import { LatestOnlyTaskRunner, type TimeSlicedTask } from '#app/shared/view/base/time-slicing.ts';
 import { confirmUnencoded } from '#app/values/view/confirm-unencoded.ts';
 import { confirmIntroducedMask } from '#app/values/view/confirm-introduced-mask.ts';
+import { toServerPath } from '#app/values/view/hidden-secrets.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { ZnodesSelectedFromSearch } from '#app/shared/view/stores/dialogs.ts';
 import { useBulkEdit } from './store.ts';
@@ -98,7 +99,8 @@ const isPreviewing = ref<boolean>(false);
 const previewRunner = new LatestOnlyTaskRunner();
 function* previewAll(current: ValueEditFn | null, bytesMax: number): TimeSlicedTask<typeof nodes.value> {
   const previews: (ValueChangePreview | SkippedNodePreview)[] = [];
-  const listSettings = createSettingsLister();
+  const lister = createSettingsLister();
+  const listSettings: typeof lister = (path, now, after) => lister(toServerPath(connectionId, path), now, after);
   for (const node of state.nodes) {
     const preview = yield* previewValueEdit(node, current, bytesMax, decode);
     previews.push(isPreviewOfChangedZnode(preview) ? yield* addSettings(preview, listSettings) : preview);

@@ -180,6 +180,7 @@ async function runInteractive(
 ): Promise<CommandOutcome> {
   const { state } = shell;
   const session = await state.session(interrupts.signal);
+  state.history.chroot = session.client.chroot;
   const notice = await state.history.open(state.host.machine.histories, session.profileId);
   if (notice !== null) output.line({ kind: 'note', parts: [{ text: notice.text }] });
 

@@ -10,6 +10,7 @@ import { describeNewerFile } from '#core/model/stored-version.ts';
 import { maskEmbeddedPasswords } from '#core/model/connect-string.ts';
 import { ZooError } from '#core/model/errors.ts';
 import type { AppendOnlyLog } from '#core/transfer/ports.ts';
+import { prependChroot } from '#core/model/znode-path.ts';
 import { findSecretSpans, isSecretName } from '#core/values/secrets.ts';
 import { isSecretValue } from '#core/values/znode-secrets.ts';
 import type { LogFolder } from '#app/shared/service/ports.ts';
@@ -39,9 +40,13 @@ interface WorkingDirectories {
 }
 
 /** A relative path hides the znode's name from `isPrivate`, and so does `cd -` earlier in the same line. */
-const runsInSecretZnode = (line: string, { directory, previousDirectory }: WorkingDirectories): boolean =>
+const runsInSecretZnode = (
+  line: string,
+  { directory, previousDirectory }: WorkingDirectories,
+  chroot: string,
+): boolean =>
   isSecretName(directory) ||
-  (WRITE_COMMAND.test(line) && isSecretValue(directory)) ||
+  (WRITE_COMMAND.test(line) && isSecretValue(prependChroot(chroot, directory))) ||
   (/\bcd\s[\s'"\\]*-/.test(line) && isSecretName(previousDirectory));
 
 /** Parses one log record of the form `{"version":1,"line":"ls /"}`. Returns an empty array if the record is invalid. */
@@ -66,6 +71,8 @@ export class CommandHistory {
   readonly lines: string[] = [];
   /** The history number of `lines[0]`, as used by `redo`. */
   first = 0;
+  /** The chroot of the console's session, whose name may show that a written value is a secret. */
+  chroot = '';
   #log: AppendOnlyLog | null = null;
 
   /**
@@ -98,7 +105,7 @@ export class CommandHistory {
   async add(line: string, directories: WorkingDirectories): Promise<void> {
     if (line.trim() === '' || line.length > MAX_LINE_LENGTH) return;
     if (this.lines.push(line) > MAX_COMMAND_HISTORY_LINES) this.first += this.lines.splice(0, 1).length;
-    if (!isPrivate(line) && !runsInSecretZnode(line, directories) && maskEmbeddedPasswords(line) === line)
+    if (!isPrivate(line) && !runsInSecretZnode(line, directories, this.chroot) && maskEmbeddedPasswords(line) === line)
       await this.#log?.append([toLogRecord(line)]).catch(ignoreStorageError);
   }
 }

@@ -3,7 +3,8 @@
 import { areBytesEqual, concatBytes } from '#core/base/bytes.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { maskSecretsInLines } from '#core/values/secrets.ts';
+import { prependChroot } from '#core/model/znode-path.ts';
+import { maskSecretsInLines } from '#core/values/znode-secrets.ts';
 import { listConnectionFormats } from '#app/values/core/custom-formats.ts';
 import { decodeWithFormat, encodeWithFormat, type FormatContext } from '#app/values/service/format-codec.ts';
 import { createCommandError, createUsageError } from './console-error.ts';
@@ -48,8 +49,8 @@ export async function encodeWithNamedFormat(
   if (!areBytesEqual(input, decoded)) {
     const addsNewline = areBytesEqual(concatBytes([input, Uint8Array.of(0x0a)]), decoded);
     call.warn(addsNewline ? 'formatAddsNewline' : 'formatChangesValue', { name });
-    if (!addsNewline)
-      printLineDiff(call, splitLines(input), splitLines(decoded), (lines) => maskSecretsInLines(path, lines));
+    const mask = (lines: readonly string[]) => maskSecretsInLines(prependChroot(call.client.chroot, path), lines);
+    if (!addsNewline) printLineDiff(call, splitLines(input), splitLines(decoded), mask);
     await confirmWrite(call, { riskLevel: 'many', what: call.text('willWriteChanged', { path }) });
   }
   const decodeStored = async (stored: Uint8Array): Promise<Uint8Array | null> => {

@@ -157,6 +157,7 @@ export class ConsoleShellState {
     });
     await this.close();
     this.#session = Promise.resolve(session);
+    this.history.chroot = session.client.chroot;
     if (hosts !== undefined) {
       this.#hosts = hosts;
       this.directory = '/';

@@ -167,7 +167,7 @@ export class SnapshotService {
 
   async redact(id: string, jobId: string, signal: CancelSignal): Promise<{ file: string; warnings: JobWarning[] }> {
     const { files, tools } = this.#app.ports.transfer;
-    const { fileName, content } = await this.#get(id);
+    const { fileName, content, target } = await this.#get(id);
     if (content === null) throw new UsageError('FileFailed', snapshotErrors.incomplete());
 
     const { redactExport } = await tools.loadRedaction();
@@ -184,7 +184,7 @@ export class SnapshotService {
     const onNode = (): void => progress.update(++done, content.nodes);
     try {
       await output.begin(0);
-      await redactExport(input, output, tools, { ...rules, signal, report, onNode });
+      await redactExport(input, output, tools, { ...rules, chroot: target.chroot, signal, report, onNode });
       await output.finish();
     } finally {
       progress.end();

@@ -9,8 +9,8 @@ import { OPEN_ACL } from '#core/model/acl.ts';
 import { createPatchComparer } from '#core/transfer/values/value-comparers.ts';
 import { findMaskedSpans, maskText } from '#core/values/masks.ts';
 import { redactValue } from '#core/values/redaction/redact-value.ts';
-import { maskSecretsInLines, replaceSpans } from '#core/values/secrets.ts';
-import { isSecretValue } from '#core/values/znode-secrets.ts';
+import { replaceSpans } from '#core/values/secrets.ts';
+import { isSecretValue, maskSecretsInLines } from '#core/values/znode-secrets.ts';
 import { BUILT_IN_LENSES } from '#features/lenses/core/built-in.ts';
 import { maskAndTruncateValue } from '#features/lenses/core/kit/fields.ts';
 import { listSecretPatterns } from '#features/lenses/service/lens-registry.ts';
@@ -146,6 +146,14 @@ describe('a secret is hidden on every surface, in every syntax and layout', () =
     ['db.login', `ENC(${MARK})`],
     ['ann', `{noop}${MARK}`],
     ['redis.address', `redis://${MARK}@cache:6379`],
+    ['rabbitmq.addresses', `mq-1:5672,app:${MARK}@mq-2:5672`],
+    ['rabbitmq.primary', `app:${MARK}@mq:5672`],
+    ['db.url', `postgres://u:${MARK}/ab@h/db`],
+    ['db.url', `postgres://app:a!/${MARK}%20@db:5432/shop`],
+    ['db.url', `postgres://app:12/${MARK}@db/shop`],
+    ['redis.url', `redis://:/${MARK}@cache`],
+    ['snmp.community', MARK, LISTS],
+    ['snmp.readCommunityString', MARK, LISTS],
   ])('%s = %s', async (name, value, skipped) => {
     const znodes = plant(name, value, skipped);
     expect(listLeaks(znodes).length).toBeGreaterThan(20);
@@ -191,6 +199,13 @@ describe('a secret is hidden on every surface, in every syntax and layout', () =
     ['env[0]/value', MARK],
     ['app.yml', `encrypt:\n  key: ${MARK}\n  value: a\n`],
     ['app.xml', `<aes key="${MARK}" value="a"/>`],
+    ['snmpd.conf', `rocommunity ${MARK} 10.0.0.0/8\n`],
+    ['rabbitmq/addresses', `app:${MARK}@mq-1,mq-2`],
+    ['app.yml', `rabbitmq:\n  addresses: mq-1, app:${MARK}@mq-2\n`],
+    ['app.json', `{"hosts": ["app:${MARK}@mq"]}`],
+    ['app.properties', `mq.address=app\\:${MARK}@mq\n`],
+    ['sa-token.yml', `sa-token:\n  jwt-secret-key: ${MARK}\n`],
+    ['app.yml', `a: 1\ntokenRetryDelay: ${MARK}\npassword: '@${MARK}.a@'\n`],
     ['slapd.conf', `rootdn cn=admin\nrootpw ${MARK}\n`],
     ['nginx.conf', `location / {\n  proxy_set_header X-Api-Key ${MARK};\n}\n`],
   ])('%s with %j', async (path, text) => {
@@ -256,6 +271,15 @@ describe('an ordinary setting keeps its value', () => {
     ['languages.sk', 'Slovak'],
     ['filter', 'AddRequestHeader=X-Zone, east'],
     ['db.password', '$(DB_PASSWORD)'],
+    ['auth.tokenRetryDelay', '500'],
+    ['db.password', `\${{ secrets.DB_PASSWORD }}`],
+    ['mail.password', '@mail.password@'],
+    ['links.community', 'https://forum.test'],
+    ['alerts.address', 'mailto:ann@test.org'],
+    ['docs.url', 'http://wiki:8080/users/ann@test.org/home'],
+    ['docs.url', `http://wiki:\${PORT}/users/ann@test.org`],
+    ['db.url', 'jdbc:oracle:thin:@db:1521:shop'],
+    ['app.image', 'nginx:1.27@sha256:1234'],
   ])('%s = %s, in every syntax and layout', async (name, value) => {
     const znodes = plant(name, value, LISTS);
     const exported = new Map(await exportRedacted(znodes));
@@ -272,6 +296,10 @@ describe('an ordinary setting keeps its value', () => {
     ['app.xml', '<a><parameter key="env" value="gray"/><entry key="host">db-1</entry></a>'],
     ['app.yml', 'token-uri: https://sso\n# db:\n#   host: a\n'],
     ['satoken.yml', 'sa-token:\n  timeout: 30\n  is-share: true\n'],
+    ['sa-token.yml', 'sa-token:\n  timeout: 30\n  token-name: satoken\nport: 8080\n'],
+    ['ci.yml', `steps:\n  - run: make TOKEN=\${{ secrets.X }} all\n`],
+    ['t/metadata', 'metadata format version: 1\nprimary key: id\n'],
+    ['t/metadata', 'metadata format version: 1\ndate column: \nprimary key: id, day\npartition key: toYYYYMM(day)\n'],
     ['password-policy.yml', 'min-length: 8\nhistory: 5\n'],
     ['token-service-prod.yml', 'port: 8080\n'],
     ['app.properties', 'key.converter=json\napi-key.header=X-Api-Key\njwt.key.type=RSA\nAPI_KEY_HEADER=X-Api-Key\n'],
@@ -285,7 +313,9 @@ describe('an ordinary setting keeps its value', () => {
     ['db/password', 'REDACTED'],
     ['app.yml', 'password: REDACTED\nurl: redis://app:REDACTED@cache\n'],
     ['app.json', '{"tokens": ["REDACTED"], "secrets": {"REDACTED": "REDACTED"}}'],
-  ])('%s with %j, in the window and in an export', async (path, text) => {
+  ])('%s with %j, on every surface', async (path, text) => {
+    expect(maskSecretsInLines(`/app/${path}`, text.split('\n')).join('\n')).toBe(text);
+    expect(JSON.stringify(await patch([], [[path, text]]))).not.toContain('••••••');
     expect(maskInWindow(`/app/${path}`, text)).toBe(text);
     expect(await exportRedacted([[path, text]])).toContainEqual([path, text]);
   });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { SECRET_MASK, isSecretName, maskSecretsInLines, maskSecretsInText } from '#core/values/secrets.ts';
+import { SECRET_MASK, isSecretName, maskSecretsInText } from '#core/values/secrets.ts';
+import { maskSecretsInLines } from '#core/values/znode-secrets.ts';
 
 test('compound names such as dbpassword count as secrets, but words such as bypass do not', () => {
   expect(
@@ -32,6 +33,6 @@ test.each([
 
 test('masking the lines of a value keeps their positions, also within a secret of several lines', () => {
   const lines = ['token: |', '  one', '  two', 'port: 1'];
-  expect(maskSecretsInLines('/app', lines)).toEqual(['token: ••••••', '••••••', '••••••', 'port: 1']);
+  expect(maskSecretsInLines('/app', lines)).toEqual(['token: |', '  ••••••', '••••••', 'port: 1']);
   expect(maskSecretsInLines('/app/password', ['a', 'b'])).toEqual(['••••••', '••••••']);
 });

@@ -158,6 +158,7 @@ export class ConsoleService {
 
     Object.assign(shell.state, context);
 
+    shell.state.history.chroot = connection.client.chroot;
     const historyRead = shell.state.history.open(machine.histories, connection.profile.id).then((notice) => {
       if (notice !== null) this.#deps.notices.add('warning', 'StoredDocumentNewer', notice);
     });

@@ -8,7 +8,8 @@ import { ErrorCode } from '#core/model/error-code.ts';
 import { isKeeperError, KeeperError } from '#core/model/errors.ts';
 import { findChangedLines } from '#core/model/line-diff.ts';
 import type { Stat } from '#core/model/stat.ts';
-import { maskSecretsInLines } from '#core/values/secrets.ts';
+import { prependChroot } from '#core/model/znode-path.ts';
+import { maskSecretsInLines } from '#core/values/znode-secrets.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { isPlaceholderBeforeImage } from '#app/history/service/read-before-image.ts';
 import { createCommandError } from '../console-error.ts';
@@ -135,7 +136,7 @@ function printValueDiff(
   before: Uint8Array | null,
   after: Uint8Array | null,
 ): void {
-  const mask = (lines: readonly string[]) => maskSecretsInLines(path, lines);
+  const mask = (lines: readonly string[]) => maskSecretsInLines(prependChroot(call.client.chroot, path), lines);
   printLineDiff(call, splitValueIntoLinesForDiff(before), splitValueIntoLinesForDiff(after), mask);
 }
 

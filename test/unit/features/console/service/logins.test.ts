@@ -66,6 +66,16 @@ test.each([
   expect(append).toHaveBeenCalledTimes(count);
 });
 
+test('a value that is written below a secret chroot is not added to the stored history', async () => {
+  const append = vi.fn(() => Promise.resolve());
+  const history = new CommandHistory();
+  history.chroot = '/app/secrets';
+  await history.open({ log: () => ({ read: () => [], append }) } as unknown as LogFolder, 'profile');
+
+  for (const line of ['set /db hunter2', 'ls /']) await history.add(line, { directory: '/', previousDirectory: '/' });
+  expect(append.mock.calls).toEqual([[[expect.stringContaining('ls /')]]]);
+});
+
 test('history and redo mask a password, and history cannot be searched for it', async () => {
   const { run } = await openConsole();
   await run('addauth digest bob:s3cret');
