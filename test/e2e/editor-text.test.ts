@@ -202,6 +202,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     expect(await wasShown()).toBe(false);
   });
 
+  test('a value is hidden if only the chroot has a secret name', async () => {
+    await suite.other.create('/secrets', '');
+    await suite.other.create('/secrets/shop', 'hunter2');
+    const { page } = await suite.openShared(`${suite.server.connectString}/secrets`, {}, LAPTOP);
+    const wasShown = await watchForSecret(page);
+
+    await navigateToNode(page, '/shop');
+    await waitForEditorText(page, '/shop', /^••••••$/);
+    expect(await wasShown()).toBe(false);
+  });
+
   test('a typed secret is hidden when its line is left or saved', async () => {
     const stored = 'password: |\n  one\n  two\nmax: 20';
     await suite.other.create('/typed', stored);

@@ -91,6 +91,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await page.locator('.monaco-host :focus').waitFor({ state: 'attached' });
     expect(await page.locator('.view-footer', { hasText: 'Line 2' }).innerText()).not.toContain('To leave');
     expect(await readValue(path)).toBe(stored);
+    await pasteIntoEditor(page, path, 'host: db\nport: \t8081');
+    await page.locator('.view-footer', { hasText: 'remove this tab' }).waitFor();
+    await page.keyboard.press('ControlOrMeta+s');
+    await keepEditing('dialog', 'syntax-tab');
     await pasteIntoEditor(page, path, `port: \${PORT:80}\n---\nversion: @project.version@`);
     await saveNodeValue(page, path);
 

@@ -134,7 +134,7 @@ export const FORM_HINT = new RegExp(
     .join('|'),
 );
 
-const LOGIN_HINT = /@(?<=:[^\s"',<]{1,200}@)/;
+const LOGIN_HINT = /:[^\s"',<:]{0,200}@/;
 
 /** Most texts lack a pattern's hint, which is faster to search for. */
 const PATTERNS: readonly (readonly [hint: RegExp, pattern: RegExp])[] = [

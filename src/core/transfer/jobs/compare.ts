@@ -68,14 +68,12 @@ export async function runCompareJob(
     areDifferences: counters,
     differing: new ComparedCounters(run.counters, roots),
   };
+  const chroots = [await findChroot(run, a, left), await findChroot(run, b, right)];
   const valueRules = compareValues && {
     compareValues,
     comparer,
     siblings: new SiblingTracker(),
-    roots: addServerPaths(
-      [...roots, ...[a, b].map(getSubtreeRoot)],
-      [await findChroot(run, a, left), await findChroot(run, b, right)],
-    ),
+    roots: addServerPaths([...roots, ...[a, b].map(getSubtreeRoot)], chroots),
   };
   const formats = { a: left.file?.metadata.format, b: right.file?.metadata.format };
   const storesNull = Object.values(formats).every((format) => format !== 'dir' && format !== 'properties');
