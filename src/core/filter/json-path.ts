@@ -4,7 +4,7 @@
  */
 
 import { parseTree, type Node, type ParseError } from 'jsonc-parser';
-import type { AddressStep, SettingAddress } from '../model/setting-address.ts';
+import { parseItemName, type AddressStep, type SettingAddress } from '../model/setting-address.ts';
 
 export type JsonNode = Node;
 
@@ -37,13 +37,21 @@ function selectChildren({ type, children = [] }: JsonNode, key: AddressStep['key
   );
 }
 
+/** Returns the children with the fields of a name such as `id=shop`. */
+function selectItems(list: JsonNode, name: string): JsonNode[] {
+  const conditions = [...parseItemName(name)];
+  return selectChildren(list, null).filter((item) =>
+    conditions.every(([key, text]) => selectChildren(item, key).some(({ value }) => String(value) === text)),
+  );
+}
+
 /** Returns the values that match a path, in document order. */
 export function selectJsonFields(root: JsonNode, path: SettingAddress): JsonNode[] {
   let found = [root];
-  for (const { key, deep } of path) {
+  for (const { key, deep, isItem } of path) {
     const from = new Set(found);
     if (deep) for (const node of from) for (const member of selectChildren(node, null)) from.add(member);
-    found = [...from].flatMap((node) => selectChildren(node, key));
+    found = [...from].flatMap((node) => (isItem ? selectItems(node, String(key)) : selectChildren(node, key)));
   }
   return found.sort((a, b) => a.offset - b.offset);
 }

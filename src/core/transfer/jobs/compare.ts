@@ -11,6 +11,8 @@ import { revealsCounters } from '../counters/counter-copier.ts';
 import { checkExclusions } from '../exclusion-check.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { markOmittedZnodes } from '../omitted-znodes.ts';
+import { findRecordedChroot } from '../export-subtree.ts';
+import { addServerPaths, readChroot } from '../server-paths.ts';
 import { getSubtreeRoot, openSubtreeForReading, type OpenedSubtree } from '../read-subtree.ts';
 import { compareNodeRecords, type NodeComparison, type NodeComparisonRules, type NodeRecord } from '../record.ts';
 import { assertComparable } from '../redaction/guard.ts';
@@ -67,12 +69,13 @@ export async function runCompareJob(
     areDifferences: counters,
     differing: new ComparedCounters(run.counters, roots),
   };
+  const chroots = [await findChroot(run, a, left), await findChroot(run, b, right)];
   const valueRules = compareValues && {
     compareValues,
     comparer,
     siblings: new SiblingTracker(),
     items: new ListItemIndex(),
-    roots: [...roots, ...[a, b].map(getSubtreeRoot)],
+    roots: addServerPaths([...roots, ...[a, b].map(getSubtreeRoot)], chroots),
   };
   const formats = { a: left.file?.metadata.format, b: right.file?.metadata.format };
   const storesNull = Object.values(formats).every((format) => format !== 'dir' && format !== 'properties');
@@ -114,6 +117,10 @@ function reportComparedZnode({ report }: TransferJobRun, item: JobNodeResult): v
 function getOriginalRoot(side: SubtreeRef, { file }: OpenedSubtree): string {
   return side.kind === 'live' ? side.path : toAbsolutePath(file?.metadata.root ?? '/', side.below);
 }
+
+/** An export that a command has made records its chroot. */
+const findChroot = async (run: TransferJobRun, side: SubtreeRef, { file }: OpenedSubtree): Promise<string> =>
+  findRecordedChroot(file?.metadata.source ?? '') ?? readChroot(run, side);
 
 const listStats = ({ a, b }: ZnodeEntryPair) => ({
   a: asNodeRecord(a)?.stat ?? null,
