@@ -34,6 +34,8 @@ export const hazardMessages = defineMessages('hazard', {
   erasesData:
     'The data of {n} {n|znode is erased, because its folder has|znodes is erased, because their folders have} no zknode.data: {paths}.',
   unmatchedField: '{n} ignored {n|field matches|fields match} no setting that the job has read: {paths}.',
+  keptByKeyEnd:
+    '{n} {n|znode is|znodes are} kept because an ignored field matches the end of {n|its path|their paths}: {paths}.',
   unmatchedExclusion: '{n} {n|exclusion matches|exclusions match} no znode: {paths}.',
   leftoverItem:
     "{n} {n|znode is|znodes are} no longer in the file's lists. Applications can still read any that you keep: {paths}.",
@@ -125,6 +127,7 @@ export const hazardLabels = defineMessages('hazardLabel', {
   writesIgnoredField: 'affects an ignored setting',
   erasesData: 'erases the data',
   unmatchedField: 'matches no setting',
+  keptByKeyEnd: 'kept by the end of its path',
   unmatchedExclusion: 'matches no znode',
   leftoverItem: 'no longer in the list',
   privateField: 'private field',

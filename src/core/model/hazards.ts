@@ -96,6 +96,7 @@ const RULES = {
   changesMarked: { effect: 'informs', needsSelection: true },
   writesIgnoredField: { effect: 'stops', option: '--accept-ignored-fields', needsSelection: true },
   unmatchedField: { effect: 'informs', ignoresQuiet: true },
+  keptByKeyEnd: INFORMS,
   unmatchedExclusion: INFORMS,
   keptAsTyped: INFORMS,
   leftoverItem: INFORMS,

@@ -11,6 +11,17 @@ export interface NearMiss {
   readonly suggestion: string;
 }
 
+export interface IgnoredSettings {
+  /** The state of the target whose ignored settings are kept. */
+  readonly version: string;
+  /** The ignored keys that could not be kept. */
+  readonly keys: string;
+  /** Set if the znode is an ignored setting, and is therefore not deleted. */
+  readonly keepsZnode: true | undefined;
+  /** Set if the znode is kept because of the end of its path. */
+  readonly isPartialMatch: boolean | undefined;
+}
+
 export interface ZnodeFindings {
   /** What differs inside the value, for a review. Here `a` is the source. */
   readonly values?: ValueDetails;
@@ -26,8 +37,7 @@ export interface ZnodeFindings {
   readonly isExposed?: true;
   /** The users who may read a new znode by the stated ACL, but not its parent and its siblings. */
   readonly excludedReaders?: readonly string[];
-  /** The state of the target whose ignored settings are kept, and the ignored keys that could not be kept. */
-  readonly ignored?: { readonly version: string; readonly keys: string; readonly keepsZnode?: true | undefined };
+  readonly ignored?: IgnoredSettings;
   readonly nearMisses?: readonly NearMiss[];
   /** Set if the target already has everything that a saved plan shows as new. */
   readonly hasPlannedResult?: true;

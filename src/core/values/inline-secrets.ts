@@ -23,7 +23,7 @@ export const ADDRESS_NAME =
   /(?:addr|address|addresses|(?:host|server|node|broker|endpoint|ur[il])s?|proxy)(?:\[\d+\])?/;
 /** Without a port, the name must show it. Other addresses of a list may come first. */
 const LOGIN_AFTER_ADDRESS_NAME = new RegExp(
-  String.raw`(?<=${ADDRESS_NAME.source}\\?["']? ?(?:[=>]|: |":)[ \\"'[]{0,9}(?:[^\s"',]{1,200}, ?){0,9})${LOGIN_AT_HOST.source}`,
+  String.raw`(?<=${ADDRESS_NAME.source}\\?["']? ?(?:[=>]|: |":|:(?:\s{1,40}- [^\s]{1,200}){0,9}\s{1,40}- )[ \\"'[]{0,9}(?:[^\s"',]{1,200}, ?){0,9})${LOGIN_AT_HOST.source}`,
   'dgi',
 );
 /** The same for the value of a znode with such a name. */

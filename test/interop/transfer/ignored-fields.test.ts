@@ -136,6 +136,27 @@ describe('where each key is a znode', () => {
     expect(await readTarget()).toEqual({ ...kept, pool: '2' });
   });
 
+  test('a value with settings below a wildcard is refused, and so is a key inside a string', async () => {
+    const both = (text: string) => [text.replace('X', 's'), text.replace('X', 'p')] as const;
+    await createSides({
+      db: ['', ''],
+      'db/url': both('X'),
+      'db/login': both('{"user": "X"}'),
+      map: both('data: |\n  password: X\n'),
+    });
+    const flags = [...OVERWRITE, ...ignore('db.*', 'data.password')];
+    const { code, err } = await run(copy(...flags));
+    expect([code, err]).toEqual([2, expect.stringMatching(/in 2 znodes.*\/db\/login:\* keeps it/)]);
+    expect(await run(copy(...flags, ...ignore('/db/login:*', '/map:*')))).toMatchObject({ code: 0 });
+  });
+
+  test('a znode that is kept by the end of its path is named, unless the key is tied to the root', async () => {
+    await createSides({ 'server.port': ['2', '1'], 'management.server.port': ['2', '1'] });
+    expect(await runJson(copy(...OVERWRITE, ...ignore('server.port')))).toMatchObject({ warnings: ['keptByKeyEnd'] });
+    expect(await runJson(copy(...OVERWRITE, ...ignore('/:server.port')))).toMatchObject({ warnings: [] });
+    expect(await readTarget()).toEqual({ 'server.port': '1', 'management.server.port': '2' });
+  });
+
   test('a key does not cover a document, or the whole job, because of a name', async () => {
     const document = ['mail:\n  host: s\npool: 2\n', 'mail:\n  host: p\npool: 1\n'] as const;
     await createSides({
@@ -177,7 +198,7 @@ describe('an argument that matches nothing', () => {
 
   test('only warns otherwise, even with --quiet, and an unchanged match counts', async () => {
     await createSides({ 'app.yml': [yaml('p', 2), yaml('p', 1)], 'new.yml': ['db:\n  password2: s\n', null] });
-    const others = ['mail.host', '/billing.yml:db.pool', 'db.pol.x'];
+    const others = ['mail.host', '/billing.yml:db.pool', 'db2.pool'];
     const { code, err } = await run(copy(...OVERWRITE, '--quiet', ...ignore('db.password', ...others)));
     expect([code, (await readTarget())['app.yml']]).toEqual([0, yaml('p', 2)]);
     expect(err.match(/3 ignored fields match no setting/g)).toHaveLength(1);

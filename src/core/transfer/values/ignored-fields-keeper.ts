@@ -2,6 +2,7 @@
 
 import {
   addRelativeZnodes,
+  ANY_KEY,
   formatIgnoredField,
   IgnoredFieldMatcher,
   type IgnoredField,
@@ -11,6 +12,7 @@ import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { formatNamedKey } from '../../values/fields/key-tree.ts';
 import { maskKeyOfTexts } from '../../values/fields/list-settings.ts';
 import { isChanged, listProtectedSettings, type SettingSide } from '../../values/fields/protected-settings.ts';
+import { SECRET_MASK } from '../../values/secrets.ts';
 import type { NearMiss } from '../findings.ts';
 import { getZnodeVersionKey } from '../write/before-images.ts';
 import { keepIgnoredSettings } from './keep-ignored.ts';
@@ -18,8 +20,8 @@ import { changesData, type ValueChange } from './map-pairs.ts';
 import { toMaskedZnode } from './masked-znode.ts';
 import { createNearMissTest, type NearMissTest } from './near-misses.ts';
 import type { IgnoredFieldsKeeper, InspectedValue } from './ports.ts';
-import { listNamingFields, splitZnodePath } from './protected-znodes.ts';
-import { createNameTest, decodeText, readSide, readSides } from './read-sides.ts';
+import { isNamedLikeFile, listNamingFields, splitZnodePath } from './protected-znodes.ts';
+import { createNameTest, decodeText, isFullyRead, readSide, readSides } from './read-sides.ts';
 
 /** An argument has several fields if its znode may be a relative or an absolute path. */
 interface Argument {
@@ -55,8 +57,9 @@ export function createIgnoredFieldsKeeper(
     const nearMisses = unmatched.length === 0 ? [] : yield* findNearMisses(unmatched, { ...change, b: written });
     if (kept === undefined) return nearMisses.length === 0 ? undefined : { nearMisses };
 
+    const { keepsZnode, isPartialMatch } = kept;
     const version = target === null ? '' : getZnodeVersionKey(target);
-    const ignored = { version, keys: [...new Set(kept.changed)].join(', '), keepsZnode: kept.keepsZnode };
+    const ignored = { version, keys: [...new Set(kept.changed)].join(', '), keepsZnode, isPartialMatch };
     return { ignored, nearMisses, ...(written !== null && written !== source && { source: written }) };
   }
 
@@ -80,9 +83,9 @@ function* listMatchedFields(
     const candidates = protections.filter(({ field }) => hasName(field.key));
     if (candidates.length === 0) continue;
 
-    const { documents } = yield* readSide(text, change.absolutePaths);
+    const side = yield* readSide(text, change.absolutePaths);
     for (const { field, parts } of candidates)
-      if (documents.length === 0 || listProtectedSettings([parts], documents, []).length > 0) matched.add(field);
+      if (!isFullyRead(side) || listProtectedSettings([parts], side.documents, []).length > 0) matched.add(field);
   }
   return matched;
 }
@@ -94,7 +97,9 @@ function* findNearMisses(unmatched: readonly Argument[], change: ValueChange): T
 
   const [ofZnode = []] = splitZnodePath(change);
   const changed = listProtectedSettings(EVERY_SETTING, old.documents, next.documents).filter(isChanged);
-  const keys = [...changed.map(({ a, b }) => ((a ?? b) as SettingSide).parts), []];
+  const inValue = changed.map(({ a, b }) => ((a ?? b) as SettingSide).parts);
+  // The empty key stands for the whole znode, which is rarely meant for a file.
+  const keys = isNamedLikeFile(path) ? [...inValue, []] : [[], ...inValue];
   const mask = (key: string): string => maskKeyOfTexts(key, [old.text ?? '', next.text ?? ''], toMaskedZnode(change));
 
   const found: NearMiss[] = [];
@@ -103,9 +108,10 @@ function* findNearMisses(unmatched: readonly Argument[], change: ValueChange): T
     const key = keys.find((each) => nearMissTests.some((test) => test({ path, parts: [...ofZnode, ...each] })));
     if (key === undefined) continue;
 
-    const isInOneZnode = fields[0]?.znode !== null || key.length === 0;
-    const meant = { znode: isInOneZnode ? path : null, key: key.length === 0 ? '*' : mask(formatNamedKey(key)) };
-    found.push({ argument: text, suggestion: formatIgnoredField(meant) });
+    const shown = mask(formatNamedKey(key));
+    const meant = { znode: fields[0]?.znode === null ? null : path, key: shown };
+    const isUsable = key.length > 0 && !shown.includes(SECRET_MASK);
+    found.push({ argument: text, suggestion: formatIgnoredField(isUsable ? meant : { znode: path, key: ANY_KEY }) });
   }
   return found;
 }

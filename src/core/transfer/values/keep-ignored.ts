@@ -9,7 +9,6 @@ import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { formatNamedKey } from '../../values/fields/key-tree.ts';
 import { keepSettings } from '../../values/fields/keep-settings.ts';
 import { maskKeyOfTexts } from '../../values/fields/list-settings.ts';
-import { listAllFields } from '../../values/fields/model.ts';
 import {
   hasAmbiguousIndex,
   isChanged,
@@ -22,13 +21,15 @@ import { editStoredSettings } from './copy-settings.ts';
 import type { ValueChange } from './map-pairs.ts';
 import { toMaskedZnode } from './masked-znode.ts';
 import { isInRenamedItem, listFieldsOfItem, listNamingFields, type NamingField } from './protected-znodes.ts';
-import { createNameTest, readSides, type ValueSide } from './read-sides.ts';
+import { createNameTest, isFullyRead, readSides } from './read-sides.ts';
 
 export interface KeptSettings {
   /** The data to write. It is absent if that is the source's. */
   readonly data?: Uint8Array | null;
   /** Set if the znode is a protected setting, and is therefore not deleted. */
   readonly keepsZnode?: true;
+  /** Set if the znode is kept because of the end of its path. */
+  readonly isPartialMatch?: boolean;
   /** The ignored settings that the write still changes, or may change. */
   readonly changed: readonly string[];
 }
@@ -60,9 +61,12 @@ function* keepZnode(
   // An empty parent is no setting. It stays only if one of its descendants does.
   if (source === null && !target.data?.length && target.stat?.numChildren) return { changed: [] };
 
-  if (naming.every(({ isUncertain }) => isUncertain)) return { changed: keys };
+  if (naming.every(({ isUncertain }) => isUncertain))
+    return { changed: [`${keys.join(', ')} may mean this znode; /${change.path}:* keeps it`] };
   if (yield* isInRenamedItem(matcher, change)) return { changed: ['its list item has another name in the source'] };
-  return source === null ? { keepsZnode: true, changed: [] } : { data: target.data, changed: [] };
+
+  const kept = { changed: [], isPartialMatch: naming.every(({ isPartial }) => isPartial) };
+  return source === null ? { ...kept, keepsZnode: true } : { ...kept, data: target.data };
 }
 
 function* keepInValue(matcher: IgnoredFieldMatcher, change: ValueChange): TimeSlicedTask<KeptSettings> {
@@ -96,10 +100,6 @@ export function* keepStoredSettings(matcher: IgnoredFieldMatcher, values: ValueC
     keepSettings(old, next, name, { protections, addsMissing }),
   );
 }
-
-/** An alias may repeat a setting under another key. */
-const isFullyRead = ({ documents }: ValueSide): boolean =>
-  documents.length > 0 && listAllFields(documents).every(({ kind }) => kind !== 'alias');
 
 function describeSetting(setting: ProtectedSetting, mask: (key: string) => string): string {
   const { parts } = (setting.a ?? setting.b) as SettingSide;

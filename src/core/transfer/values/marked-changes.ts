@@ -5,7 +5,12 @@ import { formatKey, mayMatchPart, relateKey, splitKey, type KeyPart } from '../.
 import type { ListedSetting, MarkedChange } from '../../model/value-details.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { ITEM_NAME_FIELDS } from '../../values/fields/item-names.ts';
-import { isChanged, listProtectedSettings, type ProtectedSetting } from '../../values/fields/protected-settings.ts';
+import {
+  isChanged,
+  isProtected,
+  listProtectedSettings,
+  type ProtectedSetting,
+} from '../../values/fields/protected-settings.ts';
 import type { ComparedValues } from './ports.ts';
 import { listFieldsOfItem, listNamingFields } from './protected-znodes.ts';
 import { createNameTest, decodeText, readSides } from './read-sides.ts';
@@ -72,14 +77,31 @@ function* findMarkedSettings(
     a.documents,
     b.documents,
   ).filter(isChanged);
+  const byStart = indexByStart(all);
   for (const { settingId, key } of undecided) {
-    const sides = all.filter((each) => isAffected(each, key)).flatMap((each) => [each.a ?? [], each.b ?? []].flat());
+    const affected = (byStart.get(listLeadingNames(key).join('.')) ?? []).filter((each) => isAffected(each, key));
+    const sides = affected.flatMap((each) => [each.a, each.b]).filter(isProtected);
     for (const { field, parts } of marks)
-      if (sides.some((side) => contains(parts, side.parts)))
+      if (sides.some((side) => side && relateKey(parts, side.parts) !== 'apart'))
         found.push({ key: field.key, settingId, isUncertain: true });
     yield;
   }
   return found;
+}
+
+/** Returns the names before the first list item, which every spelling of a key has. */
+const listLeadingNames = (key: readonly KeyPart[]): string[] => {
+  const end = key.findIndex(({ kind }) => kind !== 'name');
+  return key.slice(0, end === -1 ? undefined : end).map(({ name }) => name);
+};
+
+function indexByStart(settings: readonly ProtectedSetting[]): Map<string, ProtectedSetting[]> {
+  const byStart = new Map<string, ProtectedSetting[]>();
+  for (const setting of settings) {
+    const names = listLeadingNames((setting.a ?? setting.b)?.parts ?? []);
+    for (let end = 0; end <= names.length; end++) byStart.getOrInsert(names.slice(0, end).join('.'), []).push(setting);
+  }
+  return byStart;
 }
 
 /** With keys such as `routes[0].id`, the name of an item is a setting, and decides whose the item's other settings are. */

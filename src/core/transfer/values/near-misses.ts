@@ -26,6 +26,10 @@ const LIST_SEPARATOR = /[\s,;]+(?![^[]*\])/;
 /** Matches what users type in place of the dot between two names. */
 const WRONG_SEPARATOR = /[/\\:]+/g;
 
+/** `db1` and `db2` are two things. */
+const isTypo = (a: string, b: string): boolean =>
+  a === b || (isWithinEditDistance(1, a, b) && a.replace(/\d/g, '') !== b.replace(/\d/g, ''));
+
 export function createNearMissTest(field: IgnoredField): NearMissTest {
   const { znode, key } = field;
   const byKey = key.split(LIST_SEPARATOR).map(createKeyTest);
@@ -61,14 +65,13 @@ function createKeyTest(typed: string): NearMissTest {
       suffix,
       parts.filter(({ kind }) => kind === 'name'),
     ) ||
-    isWithinEditDistance(1, dotted, relaxSpelling(formatKey(parts.slice(-wanted.length - 1))));
+    isTypo(dotted, relaxSpelling(formatKey(parts.slice(-wanted.length - 1))));
 }
 
 /** @param misspelled The one part that may have a typo. */
 function endsLike(suffix: readonly KeyPart[], parts: readonly KeyPart[], misspelled?: KeyPart): boolean {
   const matches = (wanted: KeyPart, part: KeyPart): boolean =>
-    matchesPart(wanted, part) ||
-    (wanted === misspelled && wanted.kind === 'name' && isWithinEditDistance(1, wanted.name, part.name));
+    matchesPart(wanted, part) || (wanted === misspelled && wanted.kind === 'name' && isTypo(wanted.name, part.name));
   return relateKey(suffix, parts, matches) === 'exact';
 }
 
@@ -92,7 +95,7 @@ function createZnodeTest(field: IgnoredField): (path: string) => boolean {
   const named = field.znode.replaceAll('\\', '/').replace(/^\.\//, '').toLowerCase();
   return (relative) => {
     const path = relative.toLowerCase();
-    if (matcher.listAll(relative).length > 0 || isWithinEditDistance(1, named, path)) return true;
+    if (matcher.listAll(relative).length > 0 || isTypo(named, path)) return true;
     if (named.includes('*')) return containsInOrder(`/${path}`, named.split(/\*+\/?/));
     return isInRelativeSubtree(path, named) || `/${path}.`.includes(`/${named}.`);
   };

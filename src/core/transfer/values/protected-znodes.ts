@@ -29,7 +29,10 @@ interface Candidate extends Protection {
   readonly key: readonly KeyPart[];
 }
 
-const FILE_NAME = /\.(?:ya?ml|json|properties|xml|conf|cfg|ini|toml)$/i;
+const FILE_NAME = /\.(?:ya?ml|json|properties|xml)$/i;
+const JSON_OR_SEVERAL_LINES = /^\{|\n/;
+
+export const isNamedLikeFile = (path: string): boolean => FILE_NAME.test(path);
 
 const endsWithWildcard = ({ parts }: Protection): boolean => parts.at(-1)?.kind === 'any';
 
@@ -62,37 +65,44 @@ function listCandidates(matcher: IgnoredFieldMatcher, values: ComparedValues): C
 
 export interface NamingField {
   readonly field: IgnoredField;
-  /** Set if the field names a list item, and the name of this one is unknown. */
+  /** Set if the field may be meant for another list item, or only for the settings in a value like this one. */
   readonly isUncertain: boolean;
+  /** Set if the field names only the end of the relative path, as `server.port` does for `management/server/port`. */
+  readonly isPartial: boolean;
 }
 
 /** Returns the fields that protect the whole value of a znode. */
 export function* listNamingFields(matcher: IgnoredFieldMatcher, values: ComparedValues): TimeSlicedTask<NamingField[]> {
-  const named = new Map(matcher.listForValue(values.path).map((field) => [field, false]));
+  const named = matcher.listForValue(values.path).map((field) => ({ field, isUncertain: false, isPartial: false }));
   const isNamed = ({ parts, key }: Candidate, matches: PartMatcher) => relateKey(parts, key, matches) === 'exact';
 
   const candidates = listCandidates(matcher, values).filter((each) => isNamed(each, mayMatchPart));
-  for (const [field, group] of Map.groupBy(candidates, (each) => each.field))
-    if (!(yield* isDocument(values, group[0] as Candidate)))
-      named.set(field, !group.some((each) => isNamed(each, matchesPart)));
+  for (const [field, group] of Map.groupBy(candidates, (each) => each.field)) {
+    const kind = yield* classifyValue(values, group[0] as Candidate);
+    if (kind === 'document') continue;
 
-  return Array.from(named, ([field, isUncertain]) => ({ field, isUncertain }));
+    const isUncertain = kind === 'unclear' || !group.some((each) => isNamed(each, matchesPart));
+    const isWhole = (each: Candidate): boolean =>
+      each.parts.length > splitPath(values.path).length || isNamed({ ...each, parts: toAnchored(each) }, mayMatchPart);
+    named.push({ field, isUncertain, isPartial: !group.some(isWhole) });
+  }
+  return named;
 }
 
+const toAnchored = ({ parts }: Protection): KeyPart[] => parts.map((part) => ({ ...part, deep: false }));
+
 /**
- * Whether a protection is meant for the settings in a value, although the znode's path fits it too. `mail.*` does not
+ * Says whether a znode whose path fits a protection is that key, or a document with keys of its own. `mail.*` does not
  * mean all of `mail.yml`. A password such as `a=b` can also be read as a setting, so that alone says nothing.
  */
-function* isDocument(values: ComparedValues, candidate: Candidate): TimeSlicedTask<boolean> {
-  const isWide = endsWithWildcard(candidate);
-  if (isWide && FILE_NAME.test(values.path)) return true;
+function* classifyValue(values: ComparedValues, candidate: Candidate): TimeSlicedTask<'key' | 'document' | 'unclear'> {
+  const sides = (yield* readSides(values)).filter(({ documents }) => documents.length > 0);
+  if (sides.some(({ documents }) => listProtectedSettings([toAnchored(candidate)], documents, []).length > 0))
+    return 'document';
+  if (!endsWithWildcard(candidate)) return 'key';
 
-  const anchored = candidate.parts.map((part) => ({ ...part, deep: false }));
-  return (yield* readSides(values)).some(
-    ({ text, documents }) =>
-      listProtectedSettings([anchored], documents, []).length > 0 ||
-      (isWide && documents.length > 0 && text?.trim().includes('\n') === true),
-  );
+  if (isNamedLikeFile(values.path)) return 'document';
+  return sides.some(({ text }) => JSON_OR_SEVERAL_LINES.test(text?.trim() ?? '')) ? 'unclear' : 'key';
 }
 
 /** Whether a list item that contains the znode gets another name. One whose name is protected too keeps it. */

@@ -3,7 +3,7 @@
 import { listKeyNames, relaxSpelling } from '../../model/setting-address.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { decodeValueForTextEditing } from '../../values/editable-text.ts';
-import type { Field } from '../../values/fields/model.ts';
+import { listAllFields, type Field } from '../../values/fields/model.ts';
 import { readSettings } from '../../values/fields/read-settings.ts';
 import type { NodeRecord } from '../record.ts';
 import { chooseSyntaxName } from './copy-settings.ts';
@@ -27,6 +27,10 @@ export function* readSide(text: string | null, absolutePaths: readonly string[])
 export function* readSides({ a, b, absolutePaths }: ComparedValues): TimeSlicedTask<readonly [ValueSide, ValueSide]> {
   return [yield* readSide(decodeText(a), absolutePaths), yield* readSide(decodeText(b), absolutePaths)];
 }
+
+/** An alias may repeat a setting under another key. */
+export const isFullyRead = ({ documents }: ValueSide): boolean =>
+  documents.length > 0 && listAllFields(documents).every(({ kind }) => kind !== 'alias');
 
 /** Returns a test of whether a text has the last name of a key, in any spelling. An undecodable one may have it. */
 export function createNameTest(texts: readonly (string | null)[]): (key: string) => boolean {

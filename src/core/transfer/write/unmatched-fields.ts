@@ -1,4 +1,4 @@
-/** Reports the arguments of `--ignore-field` that match nothing. Only the end of a whole pass can tell. */
+/** Reports the arguments of `--ignore-field` that match nothing, or more than they may be meant to. Only the end of a whole pass can tell. */
 
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import type { NearMiss } from '../findings.ts';
@@ -11,12 +11,14 @@ export class UnmatchedFieldCheck {
   readonly #keeper: IgnoredFieldsKeeper;
   /** The first one of each argument. */
   readonly #nearMisses = new Map<string, NearMiss & { readonly path: string }>();
+  readonly #partialMatches: string[] = [];
 
   constructor(keeper: IgnoredFieldsKeeper) {
     this.#keeper = keeper;
   }
 
   readonly read: StepReader = (step) => {
+    if (step.findings.ignored?.isPartialMatch) this.#partialMatches.push(step.path);
     for (const each of changesValue(step.action, step) ? (step.findings.nearMisses ?? []) : [])
       this.#nearMisses.getOrInsert(each.argument, { ...each, path: step.path });
   };
@@ -31,7 +33,9 @@ export class UnmatchedFieldCheck {
       dryRun.hazards.raise('writesIgnoredField', toAbsolutePath(root, path), details.join(', '));
     }
 
-    for (const run of new Set([dryRun, job]))
-      for (const argument of unmatched) run.report.warn('unmatchedField', argument);
+    for (const { report } of new Set([dryRun, job])) {
+      for (const argument of unmatched) report.warn('unmatchedField', argument);
+      for (const path of this.#partialMatches) report.warn('keptByKeyEnd', toAbsolutePath(root, path));
+    }
   }
 }

@@ -3,7 +3,7 @@
  * but a protection names what is inside it.
  */
 
-import { relateKey, type KeyPart, type KeyRelation } from '../../model/setting-address.ts';
+import { relateKey, relaxSpelling, type KeyPart, type KeyRelation } from '../../model/setting-address.ts';
 import { pairDocuments } from './compare/pair-documents.ts';
 import { IncomparableError } from './compare/setting-pair.ts';
 import { identifyItem, listNameFields } from './item-names.ts';
@@ -31,11 +31,21 @@ type NodePair = readonly [KeyNode | undefined, KeyNode | undefined];
 
 const RELATIONS: readonly KeyRelation[] = ['exact', 'group', 'inside'];
 
+/** A string may hold settings of its own, as in a ConfigMap. Like a group, such a setting cannot be kept. */
+function embeds({ value }: KeyNode, protection: readonly KeyPart[]): boolean {
+  const last = protection.at(-1);
+  if (value?.kind !== 'scalar' || last?.kind !== 'name' || protection.some(({ deep }) => deep)) return false;
+  return relaxSpelling(value.value).includes(last.name);
+}
+
 function relateNode(protections: Protections, node: KeyNode | undefined): KeyRelation {
   if (node === undefined) return 'apart';
 
   const parts = listParts(node);
-  const relations = protections.map((protection) => relateKey(protection, parts));
+  const relations = protections.map((protection) => {
+    const relation = relateKey(protection, parts);
+    return relation === 'inside' && embeds(node, protection) ? 'group' : relation;
+  });
   return RELATIONS.find((each) => relations.includes(each)) ?? 'apart';
 }
 
@@ -44,7 +54,7 @@ export const isProtected = (side: SettingSide | undefined): boolean =>
 
 /** Whether an index names this setting on one side, and that of another list item on the other. */
 export const hasAmbiguousIndex = ({ a, b }: ProtectedSetting): boolean =>
-  a !== undefined && b !== undefined && isProtected(a) !== isProtected(b);
+  a !== undefined && b !== undefined && (a.relation === 'apart' || b.relation === 'apart');
 
 export const isChanged = (setting: ProtectedSetting): boolean =>
   !setting.a || !setting.b || !haveSameMeaning(setting.a.value, setting.b.value) || hasAmbiguousIndex(setting);

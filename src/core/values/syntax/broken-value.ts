@@ -31,9 +31,10 @@ export interface SyntaxHazard {
 }
 
 const FORMAT_NAMES = { json: 'JSON', xml: 'XML', yaml: 'YAML', properties: 'properties', text: 'text' } as const;
-const INVISIBLE_CAUSES: Partial<Record<ValueSyntaxProblem['key'], string>> = {
+const UNOBVIOUS_CAUSES: Partial<Record<ValueSyntaxProblem['key'], string>> = {
   'yamlProblem.strayTab': ': a tab',
   'yamlProblem.strayControl': ': a control character',
+  'yamlProblem.strayIndicator': ': an unquoted ? or : between brackets',
 };
 const JSON_CONTAINER_START = /^\s*[[{]/;
 /** Matches a line that starts with a key, such as `port: 8080`. */
@@ -68,7 +69,7 @@ async function wasValid(input: ValueSyntaxInput): Promise<boolean> {
 
 function describeProblem({ key, line, column }: ValueSyntaxProblem, formatName: string): string {
   const what = key === 'duplicateKey' ? 'duplicate key' : `invalid ${formatName}`;
-  return `${what} at line ${line}, column ${column}${INVISIBLE_CAUSES[key] ?? ''}`;
+  return `${what} at line ${line}, column ${column}${UNOBVIOUS_CAUSES[key] ?? ''}`;
 }
 
 /** Returns null if the write causes no syntax error and no duplicate key. */

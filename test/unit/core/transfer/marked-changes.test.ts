@@ -29,6 +29,8 @@ test.each<[string, string, Value, Value, string[]]>([
   ['a reordered list', URI, routes('{id: a, uri: x}', '{id: b}'), routes('{id: b}', '{id: a, uri: y}'), [`${URI}?`]],
   ['a list without the key', URI, routes('{id: a}', '{id: b}'), routes('{id: b}', '{id: a}'), []],
   ['another item', URI, routes('{id: a}', '{id: b, uri: x}'), routes('{id: a}', '{id: b, uri: y}'), []],
+  ['a string with the key', 'db.url', '{"db": "url=a"}', '{"db": "url=b"}', ['db.url?']],
+  ['a string without the key', 'db.url', '{"db": "a"}', '{"db": "b"}', []],
   ['XML with the key', 'db.url', '<db><URL>a</URL></db>', '<db/>', ['db.url?']],
   ['XML without the key', 'db.url', '<db pool="1"/>', '<db pool="2"/>', []],
   ['a new znode', 'db.url', 'db:\n  url: a\n', null, ['db.url?']],

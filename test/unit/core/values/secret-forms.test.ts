@@ -200,6 +200,7 @@ describe('a secret is hidden on every surface, in every syntax and layout', () =
     ['app.yml', `encrypt:\n  key: ${MARK}\n  value: a\n`],
     ['app.xml', `<aes key="${MARK}" value="a"/>`],
     ['snmpd.conf', `rocommunity ${MARK} 10.0.0.0/8\n`],
+    ['app.yml', `rabbitmq:\n  addresses:\n    - mq-1\n    - app:${MARK}@mq-2\n`],
     ['rabbitmq/addresses', `app:${MARK}@mq-1,mq-2`],
     ['app.yml', `rabbitmq:\n  addresses: mq-1, app:${MARK}@mq-2\n`],
     ['app.json', `{"hosts": ["app:${MARK}@mq"]}`],
