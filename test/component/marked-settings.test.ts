@@ -209,6 +209,7 @@ test('a marked key or znode that only one side has is folded, and is neither add
   );
   await mark('Mark in these znodes', 'debug', 'ssl.enabled', 'trace', 'tls');
   await waitFor(() => expect(listNames()).toEqual(['app', 'pool']));
+  await waitForText('1 unexpected difference');
   await click('Show 4 expected');
   await copyAll(read, '/b/app');
   expect(['app', 'trace', 'tls'].map((name) => read(`/b/${name}`))).toEqual([

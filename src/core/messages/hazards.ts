@@ -102,7 +102,7 @@ export const hazardMessages = defineMessages('hazard', {
   formatsUnknown: 'The custom formats could not be read, so it is unknown whether one applies to {paths}.',
   emptyInput: 'Standard input is empty, so the data of {paths} would be erased.',
   brokenSyntax: '{n} valid {n|value|values} would get a syntax error or a duplicate key: {paths}.',
-  invalidSyntax: '{n} new {n|value has|values have} a syntax error or a duplicate key: {paths}.',
+  invalidSyntax: '{n} written {n|value has|values have} a syntax error or a duplicate key: {paths}.',
   writeFails: '{n} {n|znode|znodes} cannot be written: {paths}.',
 });
 

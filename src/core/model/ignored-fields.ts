@@ -23,6 +23,8 @@ export const ANY_KEY = '*';
 /** As the last step of a znode's path, this stands for a whole subtree. Before it, it stands for any ancestors. */
 export const ANY_ZNODES = '**';
 
+/** Matches what users put between several keys, although an argument is one key. */
+export const LIST_SEPARATOR = /[\s,;]+(?![^[]*\])/;
 /** Matches a colon, and the parts of an argument in which one separates nothing. */
 const COLON = /\[(?:"(?:[^"\\]|\\.)*"|[^[\]"])*\]|\\:|:/g;
 

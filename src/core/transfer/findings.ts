@@ -5,6 +5,9 @@ import type { ValueDetails } from '../model/value-details.ts';
 
 export type SettingsRefusal = 'settingsUnreadable' | 'settingsUnwritable';
 
+/** A refusal lists this many suggestions for one argument. */
+export const MAX_SUGGESTIONS = 10;
+
 /** An `--ignore-field` that has not matched so far, and the one that would protect a changed setting. */
 export interface NearMiss {
   readonly argument: string;

@@ -164,12 +164,14 @@ describe('where each key is a znode', () => {
       'mail/data': document,
       'mail/other.yml': ['pool: 2', 'pool: 1'],
       pool: ['2', '1'],
+      url: ['jdbc:mysql://mail-b/x', 'jdbc:mysql://mail/x'],
     });
     expect(await run(copy(...OVERWRITE, ...ignore('mail.*', 'b.*')))).toMatchObject({ code: 0 });
     expect(await readTarget()).toEqual({
       mail: '',
       'mail/data': 'mail:\n  host: p\npool: 2\n',
       'mail/other.yml': 'pool: 2',
+      url: 'jdbc:mysql://mail-b/x',
       pool: '2',
     });
   });
@@ -185,7 +187,7 @@ describe('an argument that matches nothing', () => {
       'db.pasword',
       'dbpassword',
       '*password*',
-      'db.password,db.host',
+      '/elsewhere:db.password',
       'db/password',
       'db:password',
       '/app:db.password',
@@ -196,9 +198,17 @@ describe('an argument that matches nothing', () => {
     expect(err.match(/matches nothing; use (?:\/app.yml:)?db.password/g)).toHaveLength(mistakes.length);
   });
 
+  test('gets advice that leaves none of the settings unprotected', async () => {
+    const both = (text: string) => [text.replaceAll('X', 's'), text.replaceAll('X', 'p')] as const;
+    await createSides({ 'app.yml': both('db: {password: X, host: X}\nmq: {password: X}\n') });
+    const { err } = await run(copy(...OVERWRITE, ...ignore('password', 'db.password,db.host')));
+    expect(err).toContain('for each of db.password, mq.password');
+    expect(err).toContain('give each key its own --ignore-field');
+  });
+
   test('only warns otherwise, even with --quiet, and an unchanged match counts', async () => {
     await createSides({ 'app.yml': [yaml('p', 2), yaml('p', 1)], 'new.yml': ['db:\n  password2: s\n', null] });
-    const others = ['mail.host', '/billing.yml:db.pool', 'db2.pool'];
+    const others = ['mail.host', '/billing.yml:db.url', 'db2.pool'];
     const { code, err } = await run(copy(...OVERWRITE, '--quiet', ...ignore('db.password', ...others)));
     expect([code, (await readTarget())['app.yml']]).toEqual([0, yaml('p', 2)]);
     expect(err.match(/3 ignored fields match no setting/g)).toHaveLength(1);

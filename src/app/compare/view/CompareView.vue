@@ -86,7 +86,8 @@ const summary = computed(() => {
   if (!isListed && differences.failure.value === null) return t('jobs.job.states.running');
 
   const { extra, expected, acls } = isListed ? differences.counts.value : { extra: 0, expected: 0, acls: 0 };
-  const listed = countWrittenNodes(job.value) + extra;
+  const { create = 0, remove = 0 } = isListed ? differences.counts.value.expectedZnodes : {};
+  const listed = countWrittenNodes(job.value) + extra - create - remove;
   if (listed === 0 && acls > 0) return count('compare.acls.count', acls);
   return count(expected > 0 ? 'compare.expected.others' : 'compare.differences', listed);
 });

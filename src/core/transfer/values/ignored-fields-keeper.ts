@@ -7,13 +7,13 @@ import {
   IgnoredFieldMatcher,
   type IgnoredField,
 } from '../../model/ignored-fields.ts';
-import { splitKey } from '../../model/setting-address.ts';
+import { splitKey, type KeyPart } from '../../model/setting-address.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { formatNamedKey } from '../../values/fields/key-tree.ts';
 import { maskKeyOfTexts } from '../../values/fields/list-settings.ts';
 import { isChanged, listProtectedSettings, type SettingSide } from '../../values/fields/protected-settings.ts';
 import { SECRET_MASK } from '../../values/secrets.ts';
-import type { NearMiss } from '../findings.ts';
+import { MAX_SUGGESTIONS, type NearMiss } from '../findings.ts';
 import { getZnodeVersionKey } from '../write/before-images.ts';
 import { keepIgnoredSettings } from './keep-ignored.ts';
 import { changesData, type ValueChange } from './map-pairs.ts';
@@ -98,20 +98,22 @@ function* findNearMisses(unmatched: readonly Argument[], change: ValueChange): T
   const [ofZnode = []] = splitZnodePath(change);
   const changed = listProtectedSettings(EVERY_SETTING, old.documents, next.documents).filter(isChanged);
   const inValue = changed.map(({ a, b }) => ((a ?? b) as SettingSide).parts);
-  // The empty key stands for the whole znode, which is rarely meant for a file.
-  const keys = isNamedLikeFile(path) ? [...inValue, []] : [[], ...inValue];
   const mask = (key: string): string => maskKeyOfTexts(key, [old.text ?? '', next.text ?? ''], toMaskedZnode(change));
+  const wholeZnode = formatIgnoredField({ znode: path, key: ANY_KEY });
 
   const found: NearMiss[] = [];
   for (const { text, fields, nearMissTests } of unmatched) {
     yield;
-    const key = keys.find((each) => nearMissTests.some((test) => test({ path, parts: [...ofZnode, ...each] })));
-    if (key === undefined) continue;
+    const isNear = (key: readonly KeyPart[]) =>
+      nearMissTests.some((test) => test({ path, parts: [...ofZnode, ...key] }));
+    const keys = inValue.filter(isNear);
+    const meansZnode = isNear([]) && (keys.length === 0 || !isNamedLikeFile(path));
 
-    const shown = mask(formatNamedKey(key));
-    const meant = { znode: fields[0]?.znode === null ? null : path, key: shown };
-    const isUsable = key.length > 0 && !shown.includes(SECRET_MASK);
-    found.push({ argument: text, suggestion: formatIgnoredField(isUsable ? meant : { znode: path, key: ANY_KEY }) });
+    const shown = keys.slice(0, MAX_SUGGESTIONS + 1).map((key) => mask(formatNamedKey(key)));
+    const znode = fields[0]?.znode === null ? null : path;
+    const isUsable = !meansZnode && shown.every((key) => !key.includes(SECRET_MASK));
+    const suggestions = isUsable ? shown.map((key) => formatIgnoredField({ znode, key })) : [wholeZnode];
+    for (const suggestion of suggestions) found.push({ argument: text, suggestion });
   }
   return found;
 }

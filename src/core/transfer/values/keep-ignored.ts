@@ -34,6 +34,7 @@ export interface KeptSettings {
   readonly changed: readonly string[];
 }
 
+const SAME_ORDER = 'give the list the same order on both sides';
 /** The rest is not shown, and masking a key reads the whole value. */
 const MAX_NAMED_KEYS = 5;
 
@@ -46,7 +47,8 @@ export function* keepIgnoredSettings(
   if (naming.length > 0) return yield* keepZnode(matcher, change, naming);
 
   const ofItem = change.a === null ? [] : listFieldsOfItem(matcher, change, false);
-  if (ofItem.length > 0) return { changed: [`it names the list item of ${ofItem.map(formatIgnoredField).join(', ')}`] };
+  if (ofItem.length > 0)
+    return { changed: [`it names the list item of ${ofItem.map(formatIgnoredField).join(', ')}; ${SAME_ORDER}`] };
   return matcher.listAll(change.path).length === 0 ? undefined : yield* keepInValue(matcher, change);
 }
 
@@ -63,7 +65,8 @@ function* keepZnode(
 
   if (naming.every(({ isUncertain }) => isUncertain))
     return { changed: [`${keys.join(', ')} may mean this znode; /${change.path}:* keeps it`] };
-  if (yield* isInRenamedItem(matcher, change)) return { changed: ['its list item has another name in the source'] };
+  if (yield* isInRenamedItem(matcher, change))
+    return { changed: [`its list item has another name in the source; ${SAME_ORDER}`] };
 
   const kept = { changed: [], isPartialMatch: naming.every(({ isPartial }) => isPartial) };
   return source === null ? { ...kept, keepsZnode: true } : { ...kept, data: target.data };

@@ -11,6 +11,7 @@ import {
   listProtectedSettings,
   type ProtectedSetting,
 } from '../../values/fields/protected-settings.ts';
+import { toPropertyName } from '../config-files/keys.ts';
 import type { ComparedValues } from './ports.ts';
 import { listFieldsOfItem, listNamingFields } from './protected-znodes.ts';
 import { createNameTest, decodeText, readSides } from './read-sides.ts';
@@ -48,7 +49,7 @@ export function* findMarkedChanges(
   return [...keys].map((key) => ({ key, isUncertain: true }));
 }
 
-const nameMark = (znode: string | null, key: string): string => (key === ANY_KEY ? (znode ?? key) : key);
+const nameMark = (znode: string | null, key: string): string => (key === ANY_KEY ? toPropertyName(znode ?? key) : key);
 
 function* findMarkedSettings(
   marks: readonly Protection[],

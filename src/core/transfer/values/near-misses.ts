@@ -1,7 +1,13 @@
 /** Recognises an `--ignore-field` that was probably meant for a setting, but does not name it. */
 
 import { isWithinEditDistance } from '../../base/spelling.ts';
-import { formatIgnoredField, IgnoredFieldMatcher, type IgnoredField } from '../../model/ignored-fields.ts';
+import {
+  ANY_KEY,
+  formatIgnoredField,
+  IgnoredFieldMatcher,
+  LIST_SEPARATOR,
+  type IgnoredField,
+} from '../../model/ignored-fields.ts';
 import { isInRelativeSubtree } from '../../model/relative-path.ts';
 import {
   formatKey,
@@ -22,7 +28,6 @@ export interface ChangedSetting {
 
 export type NearMissTest = (setting: ChangedSetting) => boolean;
 
-const LIST_SEPARATOR = /[\s,;]+(?![^[]*\])/;
 /** Matches what users type in place of the dot between two names. */
 const WRONG_SEPARATOR = /[/\\:]+/g;
 
@@ -39,8 +44,13 @@ export function createNearMissTest(field: IgnoredField): NearMissTest {
   const pieces = znode === null ? [] : formatIgnoredField(field).split(LIST_SEPARATOR);
   const asWhole = pieces.map((piece) => createKeyTest(piece.replace(/:\*$/, '')));
 
+  // The right key in any other znode shows that the path is the mistake.
+  const suffix = znode === null || key === ANY_KEY ? null : toSuffix(splitKey(key));
+
   return (setting) =>
-    asWhole.some((test) => test(setting)) || (isNearZnode(setting.path) && byKey.some((test) => test(setting)));
+    asWhole.some((test) => test(setting)) ||
+    (suffix !== null && endsLike(suffix, setting.parts)) ||
+    (isNearZnode(setting.path) && byKey.some((test) => test(setting)));
 }
 
 function createKeyTest(typed: string): NearMissTest {

@@ -1,6 +1,6 @@
 /** Reads the two values of a znode for the protections. */
 
-import { listKeyNames, relaxSpelling } from '../../model/setting-address.ts';
+import { listKeyNames, relaxSpelling, splitKey } from '../../model/setting-address.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { decodeValueForTextEditing } from '../../values/editable-text.ts';
 import { listAllFields, type Field } from '../../values/fields/model.ts';
@@ -32,11 +32,27 @@ export function* readSides({ a, b, absolutePaths }: ComparedValues): TimeSlicedT
 export const isFullyRead = ({ documents }: ValueSide): boolean =>
   documents.length > 0 && listAllFields(documents).every(({ kind }) => kind !== 'alias');
 
+/** Matches text that can have a group of keys, unlike a host or a URL. */
+const STRUCTURED_TEXT = /[<{\n]|^[\w.-]+=/;
+/** Without its dashes, `prod-b` would contain a name as short as `db`. */
+const MIN_RELAXED_LENGTH = 4;
+
 /** Returns a test of whether a text has the last name of a key, in any spelling. An undecodable one may have it. */
 export function createNameTest(texts: readonly (string | null)[]): (key: string) => boolean {
-  const relaxed = texts.flatMap((text) => (text === '' ? [] : [text && relaxSpelling(text)]));
+  if (texts.includes(null)) return () => true;
+
+  const forms = texts.flatMap((text) =>
+    text ? { lower: text.trim().toLowerCase(), relaxed: relaxSpelling(text) } : [],
+  );
   return (key) => {
-    const name = relaxSpelling(listKeyNames(key).at(-1) ?? '');
-    return relaxed.some((text) => text === null || text.includes(name));
+    const name = (listKeyNames(key).at(-1) ?? '').toLowerCase();
+    const relaxedName = relaxSpelling(name);
+    const isGroup = name !== '' && splitKey(key).at(-1)?.kind === 'any';
+    return forms
+      .filter(({ lower }) => !isGroup || STRUCTURED_TEXT.test(lower))
+      .some(
+        ({ lower, relaxed }) =>
+          lower.includes(name) || (relaxedName.length >= MIN_RELAXED_LENGTH && relaxed.includes(relaxedName)),
+      );
   };
 }

@@ -1,7 +1,8 @@
 /** Reports the arguments of `--ignore-field` that match nothing, or more than they may be meant to. Only the end of a whole pass can tell. */
 
+import { LIST_SEPARATOR } from '../../model/ignored-fields.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
-import type { NearMiss } from '../findings.ts';
+import { MAX_SUGGESTIONS } from '../findings.ts';
 import type { TransferJobRun } from '../run.ts';
 import type { IgnoredFieldsKeeper } from '../values/ports.ts';
 import type { StepReader } from './show-steps.ts';
@@ -9,8 +10,8 @@ import { changesValue } from './step.ts';
 
 export class UnmatchedFieldCheck {
   readonly #keeper: IgnoredFieldsKeeper;
-  /** The first one of each argument. */
-  readonly #nearMisses = new Map<string, NearMiss & { readonly path: string }>();
+  /** For each argument, the first znode that it nearly names, and the first suggestions. */
+  readonly #nearMisses = new Map<string, { readonly path: string; readonly suggestions: Set<string> }>();
   readonly #partialMatches: string[] = [];
 
   constructor(keeper: IgnoredFieldsKeeper) {
@@ -19,18 +20,22 @@ export class UnmatchedFieldCheck {
 
   readonly read: StepReader = (step) => {
     if (step.findings.ignored?.isPartialMatch) this.#partialMatches.push(step.path);
-    for (const each of changesValue(step.action, step) ? (step.findings.nearMisses ?? []) : [])
-      this.#nearMisses.getOrInsert(each.argument, { ...each, path: step.path });
+    if (!changesValue(step.action, step)) return;
+
+    for (const { argument, suggestion } of step.findings.nearMisses ?? []) {
+      const { suggestions } = this.#nearMisses.getOrInsert(argument, { path: step.path, suggestions: new Set() });
+      if (suggestions.size <= MAX_SUGGESTIONS) suggestions.add(suggestion);
+    }
   };
 
   /** A pipeline may pass one list to many services, so an argument that resembles no changed setting only warns. */
   finish(dryRun: TransferJobRun, job: TransferJobRun, root: string): void {
     const unmatched = this.#keeper.listUnmatched();
-    const misses = unmatched.flatMap((argument) => this.#nearMisses.get(argument) ?? []);
+    const misses = [...this.#nearMisses].filter(([argument]) => unmatched.includes(argument));
 
-    for (const [path, ofZnode] of Map.groupBy(misses, (each) => each.path)) {
-      const details = ofZnode.map(({ argument, suggestion }) => `${argument} matches nothing; use ${suggestion}`);
-      dryRun.hazards.raise('writesIgnoredField', toAbsolutePath(root, path), details.join(', '));
+    for (const [path, ofZnode] of Map.groupBy(misses, ([, each]) => each.path)) {
+      const details = ofZnode.map(([argument, { suggestions }]) => describeNearMiss(argument, [...suggestions]));
+      dryRun.hazards.raise('writesIgnoredField', toAbsolutePath(root, path), details.join('. '));
     }
 
     for (const { report } of new Set([dryRun, job])) {
@@ -38,4 +43,14 @@ export class UnmatchedFieldCheck {
       for (const path of this.#partialMatches) report.warn('keptByKeyEnd', toAbsolutePath(root, path));
     }
   }
+}
+
+/** Advice that names only some of the settings would leave the others unprotected. */
+function describeNearMiss(argument: string, suggestions: readonly string[]): string {
+  const problem = `${argument} matches nothing`;
+  if (LIST_SEPARATOR.test(argument.trim())) return `${problem}; give each key its own --ignore-field`;
+  if (suggestions.length === 1) return `${problem}; use ${suggestions[0]}`;
+
+  const more = suggestions.length > MAX_SUGGESTIONS ? ' and the others like them, which --dry-run --patch lists' : '';
+  return `${problem}; give one --ignore-field for each of ${suggestions.slice(0, MAX_SUGGESTIONS).join(', ')}${more}`;
 }

@@ -74,7 +74,7 @@ export const hazard: BackendTranslations<typeof hazardMessages> = {
     formatsUnknown: '无法读取自定义格式，因此不确定是否有格式适用于 {paths}。',
     emptyInput: '标准输入为空，{paths} 的数据将被清空。',
     brokenSyntax: '{n} 个原本有效的值将出现语法错误或重复的键：{paths}。',
-    invalidSyntax: '{n} 个新值含有语法错误或重复的键：{paths}。',
+    invalidSyntax: '{n} 个写入的值含有语法错误或重复的键：{paths}。',
     writeFails: '{n} 个节点无法写入：{paths}。',
   },
 };
