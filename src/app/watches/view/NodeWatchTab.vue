@@ -1,23 +1,19 @@
 <script setup lang="ts">
-/** The Watchers tab of a znode: the user's watches that cover it, the other clients that watch it, and its events. */
+/** The Watchers tab of a znode: the user's watches that cover it, and the other clients that watch it. */
 import { Plus } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { isSequencedLogGap, useEventFeedStore } from './stores/feed.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useWatchesStore } from './stores/watches.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import AddWatchDialog from './AddWatchDialog.vue';
-import { isGapRow, isFeedDocked } from './use-watch-events.ts';
-import WatchEventList from './WatchEventList.vue';
 import WatchTable from './WatchTable.vue';
 import { znodeWatchTabSlot } from '../../znodes/view/extensions.ts';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const { t } = useText();
 const store = useWatchesStore();
-const feed = useEventFeedStore();
 const toasts = useToastsStore();
 
 const isAdding = ref<boolean>(false);
@@ -26,18 +22,8 @@ const watches = computed(() =>
     .of(connectionId)
     .filter((watch) => watch.path === path || (watch.kind === 'recursive' && isInSubtree(path, watch.path))),
 );
-const rows = computed(() => {
-  const hasRecursiveWatch = watches.value.some(({ kind }) => kind === 'recursive');
-  const matches = feed.log(connectionId).rows.filter((row) => {
-    if (isSequencedLogGap(row) || row.path === null) return isGapRow(row);
-    return row.path === path || (hasRecursiveWatch && isInSubtree(row.path, path));
-  });
-  return matches.every(isGapRow) ? [] : matches.reverse();
-});
 
-Promise.all([store.track(connectionId), feed.track(connectionId)]).catch((thrown: unknown) =>
-  toasts.showError(t('watches.listFailed'), thrown, connectionId),
-);
+store.track(connectionId).catch((thrown: unknown) => toasts.showError(t('watches.listFailed'), thrown, connectionId));
 </script>
 
 <template>
@@ -57,11 +43,6 @@ Promise.all([store.track(connectionId), feed.track(connectionId)]).catch((thrown
       :connection-id="connectionId"
       :path="path"
     />
-    <section v-if="!isFeedDocked(connectionId)" class="recent">
-      <h3 class="part-title">{{ t('view.feed.name') }}</h3>
-      <WatchEventList v-if="rows.length > 0" dense class="list" :connection-id="connectionId" :rows="rows" />
-      <p v-else class="muted">{{ t('watches.events.none') }}</p>
-    </section>
     <AddWatchDialog v-if="isAdding" :connection-id="connectionId" :initial-path="path" @close="isAdding = false" />
   </div>
 </template>
@@ -82,18 +63,5 @@ Promise.all([store.track(connectionId), feed.track(connectionId)]).catch((thrown
   align-items: center;
   justify-content: space-between;
   margin-bottom: var(--s-2);
-}
-
-.recent {
-  display: flex;
-  flex: 1 0 180px;
-  flex-direction: column;
-  gap: var(--s-2);
-  min-height: 0;
-}
-
-.list {
-  border: 1px solid var(--line);
-  border-radius: var(--radius-l);
 }
 </style>

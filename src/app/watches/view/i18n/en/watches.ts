@@ -87,7 +87,6 @@ export const watchesMessages = {
     dock: 'Dock',
     undock: 'Open in Watches view',
     empty: 'Waiting for changes',
-    none: 'No events yet.',
     about:
       'Zooscope reads the znode’s value after each event. If the znode changes again before that read, the intermediate value is not shown.',
     paused: 'Paused, {n} new {n|event|events}.',

@@ -77,7 +77,6 @@ export const watchesMessages: TranslationOf<typeof en> = {
     dock: '停靠到面板',
     undock: '在监听视图中打开',
     empty: '正在等待变更',
-    none: '暂无事件。',
     about: 'Zooscope 收到事件后才读取节点的值。如果节点在读取前再次变更，中间值不会显示。',
     paused: '已暂停，有 {n} 个新事件。',
     skippedValues: '为减轻服务器负载，有 {n} 个值未读取。',
