@@ -4,6 +4,7 @@ import { Columns2, Ellipsis, File, X } from '@lucide/vue';
 import { useResizeObserver } from '@vueuse/core';
 import { computed, nextTick, shallowRef, useTemplateRef, watch } from 'vue';
 import { escapeControlCharacters, escapeForDisplay } from '#core/model/display-escape.ts';
+import { getZnodeName } from '#core/model/znode-path.ts';
 import { formatPathsInText, formatZnodePath } from '#core/values/readable-names.ts';
 import {
   getOtherSide,
@@ -12,7 +13,7 @@ import {
   type GroupTab,
   type TabRef,
 } from '../../workbench/view/editor-groups.ts';
-import { getShortestUniquePathSuffix } from '../../shared/view/base/short-names.ts';
+import { findDistinguishingAncestors } from '../../shared/view/base/short-names.ts';
 import { isNonZnodeTabPath } from '../../workbench/view/tab-set.ts';
 import { getView } from '../../shared/view/base/views.ts';
 import { parseViewTabId, type ViewTabId } from '../../shared/view/i18n/command-name.ts';
@@ -42,10 +43,8 @@ const activeTab = computed(() => tabs.find((tab) => toTabKey(tab) === activeKey.
 const menuTab = shallowRef<GroupTab>();
 const groupMenu = computed(() => getMenu(activeTab.value));
 
-const znodeNames = computed(() => {
-  const paths = tabs.map((tab) => tab.path).filter((path) => !isNonZnodeTabPath(path));
-  return new Map(paths.map((path) => [path, getShortestUniquePathSuffix(path, paths)]));
-});
+const znodePaths = computed(() => tabs.map((tab) => tab.path).filter((path) => !isNonZnodeTabPath(path)));
+const znodeNames = computed(() => znodePaths.value.map(getZnodeName));
 
 /** The space between a verb and its path is not part of a znode name, so it needs no escape. */
 function formatTitle(title: string): string {
@@ -56,13 +55,14 @@ function formatTitle(title: string): string {
 function describe({ connectionId, path }: GroupTab) {
   const ownBadge = workbench.isMixed ? [connectionId] : [];
   if (!isNonZnodeTabPath(path)) {
-    return { icon: File, name: znodeNames.value.get(path) ?? path, title: formatZnodePath(path), badges: ownBadge };
+    const ancestors = findDistinguishingAncestors(path, znodePaths.value);
+    return { icon: File, name: getZnodeName(path) || path, ancestors, title: formatZnodePath(path), badges: ownBadge };
   }
   const { name, subject } = parseViewTabId(path);
   const { icon, title, each } = getView(name);
   const text = subject === '' ? t(title) : formatTitle(each?.title(connectionId, subject) ?? subject);
   const badges = subject === '' ? undefined : each?.connections?.(connectionId, subject);
-  return { icon, name: text, title: text, badges: badges?.length ? [...new Set(badges)] : ownBadge };
+  return { icon, name: text, ancestors: '', title: text, badges: badges?.length ? [...new Set(badges)] : ownBadge };
 }
 
 const entries = computed(() => tabs.map((tab) => ({ tab, key: toTabKey(tab), ...describe(tab) })));
@@ -109,7 +109,7 @@ useResizeObserver(strip, revealActiveTab);
         @wheel.passive="strip?.scrollBy($event.deltaY, 0)"
       >
         <div
-          v-for="{ tab, key, icon, name, title, badges } in entries"
+          v-for="{ tab, key, icon, name, ancestors, title, badges } in entries"
           :key="key"
           class="tab"
           role="tab"
@@ -127,7 +127,8 @@ useResizeObserver(strip, revealActiveTab);
         >
           <component :is="icon" :size="14" aria-hidden="true" />
           <span v-if="isNonZnodeTabPath(tab.path)" class="name truncate">{{ name }}</span>
-          <NodeName v-else class="name" :name="name" :neighbours="[...znodeNames.values()]" proportional />
+          <NodeName v-else class="name" :name="name" :neighbours="znodeNames" proportional />
+          <NodeName v-if="ancestors" class="ancestors" :name="ancestors" proportional />
           <ConnectionBadge v-for="id in badges" :key="id" :connection-id="id" />
           <span v-if="tab.dirty" class="sr-only">{{ t('workbench.unsaved') }}</span>
           <!-- This button is for the mouse only. Keyboard users have the Close tab command. -->
@@ -209,6 +210,12 @@ useResizeObserver(strip, revealActiveTab);
   height: 2px;
   background: var(--accent);
   content: '';
+}
+
+.ancestors {
+  max-width: 160px;
+  color: var(--text-muted);
+  font-size: var(--text-xs);
 }
 
 .preview .name {

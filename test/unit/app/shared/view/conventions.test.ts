@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { nextTick, ref } from 'vue';
 import type { SpaceUsageReport } from '#features/search/contract.ts';
 import { escapeValueForDisplay } from '#core/model/display-escape.ts';
-import { getShortestUniquePathSuffix } from '#app/shared/view/base/short-names.ts';
+import { findDistinguishingAncestors, getShortestUniquePathSuffix } from '#app/shared/view/base/short-names.ts';
 import { EMPTY_TAB_SET, openTab } from '#app/workbench/view/tab-set.ts';
 import { BUILT_IN_ALERT_RULES } from '#features/health/core/rules/rules.ts';
 import { getSizeLimitSeverity, findLargestSubtrees } from '#features/search/view/space/space-rows.ts';
@@ -75,7 +75,36 @@ describe('shared UI code', () => {
   });
 });
 
-test('tabs of znodes with the same name show just enough parents to distinguish them', () => {
+test.each([
+  [
+    ['/', '/app', '/db'],
+    ['', '', ''],
+  ],
+  [
+    ['/app', '/eu/app', '/eu/west/app'],
+    ['/', 'eu', 'eu/west'],
+  ],
+  [
+    ['/a/state', '/a/a/state'],
+    ['/a', 'a'],
+  ],
+  [
+    ['/t/orders/p/0/state', '/t/orders/p/1/state'],
+    ['0', '1'],
+  ],
+  [
+    ['/t/orders/p/0/state', '/t/audit/p/1/state', '/t/mail/p/2/state'],
+    ['orders', 'audit', 'mail'],
+  ],
+  [
+    ['/t/orders/p/0/state', '/t/orders/p/1/state', '/t/mail/p/0/state'],
+    ['orders/…/0', 'orders/…/1', 'mail'],
+  ],
+])('the tabs of %j show the ancestors %j', (paths, ancestors) => {
+  expect(paths.map((path) => findDistinguishingAncestors(path, paths))).toEqual(ancestors);
+});
+
+test('files with the same name show just enough folders to distinguish them', () => {
   const paths = ['/', '/app', '/eu/app', '/topics/a/0/state', '/topics/b/0/state', '/topics/b/1/state', '/topics/b'];
   expect(paths.map((path) => getShortestUniquePathSuffix(path, paths))).toEqual([
     '/',
