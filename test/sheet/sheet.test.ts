@@ -36,6 +36,7 @@ beforeAll(async () => {
   kazoo = await startKazoo((await open.api.call('profiles.list', {}))[0]!.connectString);
   await createTreeOnServer(kazoo, BROKEN_PRODUCT_TREES.kafka);
   await kazoo.create('/samples/cut-short.gz', gzipSync('a value that was not written to its end').subarray(0, 30));
+  await kazoo.create('/samples/protected', 'secret', { acl: [{ perms: 31, scheme: 'ip', id: '192.0.2.1' }] });
   await open.page.reload();
   const files = readdirSync(app.home, { recursive: true, encoding: 'utf8' }).find((file) =>
     file.endsWith('version-2'),

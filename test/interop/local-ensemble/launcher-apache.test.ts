@@ -117,7 +117,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "zooscope ensemble wit
           '/services/catalogue/instance-1',
           '/locks/nightly-report/lock-0000000000',
           '/queue/job-0000000000',
-          '/samples/protected',
+          '/samples/shared',
           '/samples/binary',
           '/samples/wide/item-200',
           '/kinds/container',

@@ -45,9 +45,9 @@ test('a killed server with the sample tree is reported as failed, and restarts w
   expect(wide).toMatchObject({ kind: 'listed', count: 200 });
   const rows = await app.call('tree.stats', {
     connectionId,
-    paths: ['/samples/protected', '/samples/shared', '/samples/null'],
+    paths: ['/samples/shared', '/samples/null'],
   });
-  expect(rows.map(({ locked }) => locked)).toEqual([true, false, false]);
+  expect(rows.map(({ locked }) => locked)).toEqual([false, false]);
   const shared = await app.call('acl.read', { connectionId, path: '/samples/shared' });
   expect(shared).toMatchObject({ masked: true, rights: { read: true, write: false } });
   const readme = await app.call('node.read', { connectionId, path: '/readme' });

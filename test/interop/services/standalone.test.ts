@@ -444,9 +444,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     const connectionId = await app.open(apache.connectString, {
       auth: [{ id: null, scheme: 'digest', user: 'demo', secret: 'demo' }],
     });
-    expect((await app.call('node.read', { connectionId, path: '/samples/protected' })).data).toEqual(
-      toUtf8Bytes('Only the user demo can read this znode.'),
-    );
+    expect(await app.call('acl.read', { connectionId, path: '/samples/shared' })).toMatchObject({
+      masked: false,
+      rights: { write: true },
+    });
     expect((await app.call('node.read', { connectionId, path: '/samples/null' })).data).toBeNull();
     expect((await app.call('node.read', { connectionId, path: '/samples/empty' })).data).toEqual(toUtf8Bytes(''));
     await app.call('connections.close', { connectionId });

@@ -38,7 +38,7 @@ describe('the sample tree', () => {
     expect(gunzipSync(data('/samples/compressed.json.gz') ?? new Uint8Array()).toString()).toContain(
       '"compressed":true',
     );
-    expect(nodes.get('/samples/protected')?.acl).toEqual([{ perms: 31, id: { scheme: 'digest', id: demo } }]);
+    expect(nodes.get('/samples/shared')?.acl[0]).toEqual({ perms: 31, id: { scheme: 'digest', id: demo } });
   });
 
   test.each([
