@@ -31,7 +31,7 @@ export function createConnectionHandlers(
     },
     'connections.allowWrites': ({ connectionId, allowed }) => {
       const connection = connections.get(connectionId);
-      connection.writePermit.set(allowed);
+      connection.allowWrites(allowed);
       return connection.state();
     },
     'connections.open': ({ profileId, isIndirect }) => connections.open(profileId, isIndirect),

@@ -259,6 +259,15 @@ export class ActiveEnsembleConnection {
     if (!this.ended && haveCommonServer(this.servers, servers)) this.#ensemble.setServers(servers);
   }
 
+  /** Starts or ends temporary write access. Ending it also locks a writable production connection until it is closed. */
+  allowWrites(allowed: boolean): void {
+    if (!allowed && !this.needsWritePermit && this.profile.environment === 'production') {
+      this.isHeldReadOnly = true;
+      this.#stateThrottle.request();
+    }
+    this.writePermit.set(allowed);
+  }
+
   applyProfileChange(saved: ConnectionProfile): void {
     const { readOnly } = this.profile;
     this.binding.applyProfileChange(saved, this.#ensemble.matchesConnectString(saved.connectString));

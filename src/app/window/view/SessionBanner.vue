@@ -20,7 +20,6 @@ import { editProfile, useProfilesStore } from '../../connections/view/stores/pro
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import Banner from '../../shared/view/components/base/Banner.vue';
 import Button from '../../shared/view/components/base/Button.vue';
-import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
 import { useHealthTextFormatter } from '../../ensemble/view/status/use-health-text-formatter.ts';
 import { managedServerProviders } from '../../workbench/view/extensions.ts';
 import { areServerZxidsOlderThanSession } from './servers-behind-session.ts';
@@ -271,11 +270,6 @@ const reopen = (): Promise<boolean> =>
   attempt(() => endSession.renew(connection.connectionId, areServersBehind.value || connection.replaced));
 
 const canReopen = computed(() => ended.value || outdated.value || connection.needsUserAction || areServersBehind.value);
-useCommandHandler(
-  'reopenConnection',
-  () => void reopen(),
-  () => canReopen.value,
-);
 </script>
 
 <template>

@@ -11,6 +11,7 @@ import {
   History,
   House,
   Lock,
+  LockOpen,
   Plus,
   Settings,
   Unplug,
@@ -31,7 +32,7 @@ import { useMenusStore } from './stores/menus.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import ContextMenu from '../../shared/view/components/base/ContextMenu.vue';
-import type { MenuItem } from '../../shared/view/components/base/menu-item.ts';
+import { joinMenuGroups, type MenuItem } from '../../shared/view/components/base/menu-item.ts';
 import EnvironmentBadge from '../../shared/view/components/base/EnvironmentBadge.vue';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
@@ -41,6 +42,7 @@ import ConnectionTabHealth from '../../ensemble/view/status/ConnectionTabHealth.
 import TreeDragLabel from '../../tree/view/TreeDragLabel.vue';
 import AppMenu from './AppMenu.vue';
 import TitleBarNavigation from './TitleBarNavigation.vue';
+import { CONNECTION_COMMANDS, isUnlocked, useConnectionActions } from './use-connection-actions.ts';
 import { useEndSession } from './use-end-session.ts';
 import { useCommandMenuItems } from './use-command-menu-items.ts';
 import WaitingConnections from './WaitingConnections.vue';
@@ -54,6 +56,7 @@ const commands = useCommandsStore();
 const activity = useActivityStore();
 const healthStore = useEnsembleStatusStore();
 const endSession = useEndSession();
+const actions = useConnectionActions();
 const menus = useMenusStore();
 const toMenuItems = useCommandMenuItems();
 
@@ -70,16 +73,33 @@ const settings = computed(() =>
 const help = computed(() => toMenuItems(menus.buildMenu('help').groups));
 
 const menuTarget = ref<string>('');
-const tabMenu = computed((): MenuItem[] => [
-  {
-    id: 'beside',
-    label: t('workbench.openToSide'),
-    icon: Columns2,
-    disabled: workbench.leftId === null || workbench.leftId === menuTarget.value,
-    run: () => workbench.showOnRight(menuTarget.value),
-  },
-  { id: 'close', label: t('command.closeConnection'), run: () => void endSession.close(menuTarget.value) },
-]);
+
+function listActionItems(connection: ConnectionState): MenuItem[] {
+  if (connection.source !== undefined) return [];
+  return CONNECTION_COMMANDS.filter(isCommandOffered).map((id) => {
+    const { icon, isEnabled, run } = actions[id];
+    return { id, label: t(`command.${id}`), icon, disabled: !isEnabled(connection), run: () => void run(connection) };
+  });
+}
+
+const tabMenu = computed((): MenuItem[] => {
+  const connection = connections.byId.get(menuTarget.value);
+  if (connection === undefined) return [];
+  const { connectionId } = connection;
+  return joinMenuGroups([
+    listActionItems(connection),
+    [
+      {
+        id: 'beside',
+        label: t('workbench.openToSide'),
+        icon: Columns2,
+        disabled: workbench.leftId === null || workbench.leftId === connectionId,
+        run: () => workbench.showOnRight(connectionId),
+      },
+      { id: 'close', label: t('command.closeConnection'), run: () => close(connection) },
+    ],
+  ]);
+});
 
 const getLocation = ({ source, servers }: ConnectionState): string =>
   source?.file.replaceAll('\\', '/') ?? servers[0] ?? '';
@@ -183,6 +203,9 @@ useResizeObserver(stripAndTabs, revealActiveTab);
           }}</span>
           <ConnectionTabHealth :view="healthStore.of(connection.connectionId)" />
           <Lock v-if="connection.readOnly" class="lock" :size="12" :aria-label="t('common.readOnly')" />
+          <span v-else-if="isUnlocked(connection)" class="writable text-warning"
+            ><LockOpen :size="12" aria-hidden="true" />{{ t('workbench.writable') }}</span
+          >
           <!-- Only the environments that call for care get a badge, which leaves the room to the names. -->
           <EnvironmentBadge
             v-if="!connection.source && ['production', 'staging'].includes(connection.environment)"
@@ -340,6 +363,14 @@ useResizeObserver(stripAndTabs, revealActiveTab);
 
 .tab.active .name {
   font-weight: var(--weight-medium);
+}
+
+.writable {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 3px;
+  font-size: var(--text-xs);
 }
 
 .unplugged {

@@ -15,9 +15,9 @@ export interface EndSessionActions {
    * Replaces the session with a new one that uses the saved settings. Unsaved edits are kept, unless the settings
    * lead to another target. Nothing happens if the current session is alive and already uses the saved settings.
    *
-   * @param refused Whether the servers refuse to resume the current session, or have been replaced.
+   * @param isForced Also replaces such a session: the servers refuse it or have been replaced, or the user has asked.
    */
-  readonly renew: (connectionId: string, refused?: boolean) => Promise<void>;
+  readonly renew: (connectionId: string, isForced?: boolean) => Promise<void>;
   /** Replaces the session with one that may use a server in read-only mode. */
   readonly allowReadOnlyServer: (connectionId: string) => Promise<void>;
 }
@@ -76,14 +76,14 @@ export function useEndSession(): EndSessionActions {
         toasts.showError(t('workbench.reopenFailed'), thrown, connectionId);
       }
     },
-    async renew(connectionId, refused = false) {
-      const confirm = prepareToConfirm(() => actions.renew(connectionId, refused));
+    async renew(connectionId, isForced = false) {
+      const confirm = prepareToConfirm(() => actions.renew(connectionId, isForced));
       try {
         const { ephemerals, outdated, retargeted = false } = await connections.getCloseImpact(connectionId);
         const state = connections.byId.get(connectionId);
         if (
           !outdated &&
-          !refused &&
+          !isForced &&
           (state === undefined || (getConnectionHealth(state) !== 'ended' && !state.needsUserAction))
         )
           return;

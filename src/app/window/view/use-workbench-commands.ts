@@ -10,7 +10,6 @@ import { listConnectionViews, type ViewName } from '../../shared/view/base/views
 import { useActivityPageStore } from '../../workbench/view/stores/activity-page.ts';
 import { useClosedTabsStore } from '../../workbench/view/stores/closed-tabs.ts';
 import type { CommandId } from '../../shared/view/stores/commands.ts';
-import { editProfile, useProfilesStore } from '../../connections/view/stores/profiles.ts';
 import { useStandaloneViewStore } from '../../workbench/view/stores/standalone-view.ts';
 import { useTreeStore } from '../../tree/view/stores/tree.ts';
 import { useBookmarksStore } from '../../workbench/view/stores/bookmarks.ts';
@@ -18,6 +17,7 @@ import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
 import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
 import { useCopyLink } from '../../workbench/view/use-copy-link.ts';
+import { CONNECTION_COMMANDS, useConnectionActions } from './use-connection-actions.ts';
 import { useEndSession } from './use-end-session.ts';
 import { useTabClosing } from './use-tab-closing.ts';
 import { focusEditor, focusView, keepEditorFocus } from '#app/workbench/view/editor-focus.ts';
@@ -59,17 +59,16 @@ function showStandalone(name: ViewName): void {
 
 function useConnectionCommands(): void {
   const workbench = useWorkbenchStore();
-  const profiles = useProfilesStore();
+  const actions = useConnectionActions();
   const tree = useTreeStore();
   const getId = (): string | null => workbench.shownId;
   const getLiveWorkspace = () => workbench.shown?.source === undefined && workbench.getWorkspace(getId() ?? '');
 
   handle('closeConnection', getId, useEndSession().close);
-  handle(
-    'editConnection',
-    () => profiles.byId(workbench.shown?.profileId ?? ''),
-    (profile) => editProfile(profile),
-  );
+  for (const id of CONNECTION_COMMANDS) {
+    const { isEnabled, run } = actions[id];
+    handle(id, () => workbench.shown && isEnabled(workbench.shown) && workbench.shown, run);
+  }
   handle('togglePanel', getLiveWorkspace, (workspace) => (workspace.panelOpen = !workspace.panelOpen));
   handle('toggleTree', getId, () => (workbench.isTreeHidden = !workbench.isTreeHidden));
   handle('refresh', getId, (id) => tree.of(id).refreshAll());

@@ -140,7 +140,9 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
       '密码',
     ],
   },
-  reopenConnection: { destroys: true, menu: 'file:connection', keywords: ['reconnect', '重连'] },
+  reopenConnection: { destroys: true, menu: 'file:connection', keywords: ['reopen', 'session', '重连'] },
+  lockConnection: { menu: 'file:connection', keywords: ['read-only', 'readonly', 'writes', '只读'] },
+  copyConnectionString: { menu: 'file:connection', keywords: ['address', 'servers', '地址'] },
   reopenTab: { keys: ['Alt+T', 'Mod+Shift+T'], menu: 'file:close', keywords: ['restore', 'undo', '恢复'] },
   closeTab: { keys: ['Alt+W', 'Mod+W'], destroys: true, menu: 'file:close' },
   closeConnection: {

@@ -28,7 +28,17 @@ const busy = ref<boolean>(false);
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
 const keepsEdits = computed(() => renew && connections.byId.get(connectionId)?.retargeted !== true);
 const watchCount = computed(() => watches.getActive(connectionId).length);
+const hasSameSettings = computed(
+  () => keepsEdits.value && !allowsReadOnlyServer && connections.byId.get(connectionId)?.outdated !== true,
+);
+const labels = computed(() => {
+  if (hasSameSettings.value)
+    return { title: 'workbench.ending.reconnectTitle', confirm: 'command.reopenConnection' } as const;
+  if (renew) return { title: 'workbench.ending.renewTitle', confirm: 'workbench.ending.renew' } as const;
+  return { title: 'workbench.closeConnectionTitle', confirm: 'common.close' } as const;
+});
 const text = computed(() => {
+  if (hasSameSettings.value) return t('workbench.ending.reconnectText');
   if (renew) return t(keepsEdits.value ? 'workbench.ending.renewText' : 'workbench.ending.retargetText');
   return watchCount.value > 0 ? count('workbench.ending.watches', watchCount.value) : '';
 });
@@ -50,9 +60,9 @@ async function endSession(): Promise<void> {
 <template>
   <ConfirmDialog
     open
-    :title="t(renew ? 'workbench.ending.renewTitle' : 'workbench.closeConnectionTitle', { name })"
+    :title="t(labels.title, { name })"
     :text="text"
-    :confirm="t(renew ? 'workbench.ending.renew' : 'common.close')"
+    :confirm="t(labels.confirm)"
     :busy="busy"
     @update:open="emit('close')"
     @confirm="endSession"

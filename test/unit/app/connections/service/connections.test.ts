@@ -117,6 +117,20 @@ describe('writes on a read-only connection', () => {
   );
 });
 
+test.each([
+  ['production', true],
+  ['development', false],
+] as const)('ending write access on a writable %s connection locks it: %s', async (environment, isLocked) => {
+  const h = createServiceHarness();
+  const connectionId = await h.open({ environment, readOnly: false });
+  await h.clock.advance(300);
+  await h.call('connections.allowWrites', { connectionId, allowed: false });
+  await h.clock.advance(300);
+  expect(h.emitted('connections.changed').at(-1)?.readOnly).toBe(isLocked);
+  expect(await h.call('profiles.list', {})).toMatchObject([{ readOnly: false }]);
+  expect(await h.call('connections.allowWrites', { connectionId, allowed: true })).toMatchObject({ readOnly: false });
+});
+
 describe('connection state', () => {
   test('changes are throttled to a few events per second', async () => {
     const h = createServiceHarness();

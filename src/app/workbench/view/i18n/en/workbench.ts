@@ -15,6 +15,7 @@ export const workbenchMessages = {
   productionAliasTitle: 'These servers are marked as production in the connection “{name}”',
   productionAliasText:
     'This connection can write to the production servers. To prevent changes, edit the connection and turn on Read-only.',
+  writable: 'Writable',
   closeConnectionTitle: 'Close “{name}”?',
   ending: {
     edits: '{n} unsaved {n|edit|edits} will be lost:',
@@ -25,6 +26,8 @@ export const workbenchMessages = {
       'The new settings require a new session. Your edits and tabs will be kept, and watches will be set again.',
     retargetText:
       'The new address may belong to another ensemble, so this connection and its console will be closed first.',
+    reconnectTitle: 'Reconnect “{name}”?',
+    reconnectText: 'This starts a new session. Your edits and tabs will be kept, and watches will be set again.',
     renew: 'Reopen',
     notClosed: '“{name}” was not closed, because that needs your confirmation.',
     notReopened: '“{name}” was not reopened, because that needs your confirmation.',
@@ -113,7 +116,7 @@ export const workbenchMessages = {
   electingTitle: 'Electing a leader',
   electingText: 'Reads and writes resume afterwards.',
   withEditsKept: '{text} Your edits are kept.',
-  newLeader: 'Server {name} is the new leader',
+  newLeader: '{name} is the new leader',
   lostTitle: 'Not connected',
   lostText: '{reason}. Zooscope keeps retrying. The data shown may be stale.',
   behindText:

@@ -17,6 +17,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   },
   productionAliasTitle: '这些服务器已在连接“{name}”中标记为生产环境',
   productionAliasText: '当前连接可以修改生产环境的数据。如需防止误修改，请编辑此连接并启用“只读”。',
+  writable: '可写',
   closeConnectionTitle: '关闭“{name}”？',
   ending: {
     edits: '{n} 处未保存的修改将丢失：',
@@ -25,6 +26,8 @@ export const workbenchMessages: TranslationOf<typeof en> = {
     renewTitle: '用新设置重新打开“{name}”？',
     renewText: '新设置需要建立新会话才能生效。未保存的修改和标签页会保留，监听会重新注册。',
     retargetText: '新地址可能属于另一个集群，因此将先关闭当前连接及其控制台。',
+    reconnectTitle: '重新连接“{name}”？',
+    reconnectText: '这将建立新会话。未保存的修改和标签页会保留，监听会重新注册。',
     renew: '重新打开',
     notClosed: '“{name}”尚未关闭，需要您确认。',
     notReopened: '“{name}”尚未重新打开，需要您确认。',
@@ -112,7 +115,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   electingTitle: '正在选举 Leader',
   electingText: '选举结束后即可继续读写。',
   withEditsKept: '{text}未保存的修改会保留。',
-  newLeader: '服务器 {name} 成为新的 Leader',
+  newLeader: '{name} 成为新的 Leader',
   lostTitle: '未连接',
   lostText: '{reason}。Zooscope 将持续重试。当前显示的数据可能不是最新的。',
   behindText:
