@@ -9,7 +9,7 @@ import ClusterView from '#app/ensemble/view/ClusterView.vue';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { useEnsembleStatusStore } from '#app/ensemble/view/stores/status-store.ts';
 import ConnectionBanners from '#app/window/view/ConnectionBanners.vue';
-import StopChecksSection from '#features/maintenance/view/StopChecksSection.vue';
+import '#features/maintenance/view/StopVerdictCell.vue';
 import OverviewView from '#features/overview/view/OverviewView.vue';
 import { createFakeClusterStatus } from '#test/support/fake-cluster.ts';
 import { findControl, waitForText } from './support/controls.ts';
@@ -92,11 +92,16 @@ test('the Overview takes the version and the number of znodes from a reply throu
   await waitForText('100,482');
 });
 
-test('a selected address that turns out to be a balancer has no stop checks', async () => {
-  const { connectionId, show } = await openWithStatus(BALANCER, 'connected', behindBalancer(leader));
-  useClusterStore().selectServer(connectionId, BALANCER);
-  await show(() => h(StopChecksSection, { connectionId }));
-  expect(document.body.textContent).not.toContain('Stop checks');
+test("Cluster shows a server's stop checks behind its cell, and no verdict for a server that is down", async () => {
+  const servers = [{ ...leader, syncedFollowers: 1 }, follower, down];
+  const { connectionId, show } = await openWithStatus(leader.server, 'connected', { servers });
+  await show(() => h(ClusterView, { connectionId }));
+  const findCell = (server: string) => document.querySelector<HTMLElement>(`[data-server="${server}"] .verdict`);
+  await vi.waitFor(() => expect(findCell(down.server)?.textContent).toBe('–'));
+  expect(document.body.textContent).not.toContain('Stop checks for');
+  findCell(leader.server)?.click();
+  await waitForText('Stop checks for zk');
+  expect(document.querySelector('.inspector')).toBeNull();
 });
 
 test("Cluster opens a server's details only on a click", async () => {

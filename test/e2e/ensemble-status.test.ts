@@ -80,7 +80,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     await paused.pause();
     const watch = spawnCli(folder, ['monitor', ensemble.connectString, '--count', '1']);
     const check = spawnCli(folder, ['check', ensemble.connectString]);
-    const sentence = `2 of 3 servers online. ${paused.connectString} is not responding.`;
+    const sentence = `2 of 3 servers online. Server ${paused.id} is not responding.`;
     await page.getByRole('region', { name: 'Overview', exact: true }).getByText(sentence).waitFor();
     expect(await card.innerText()).toMatch(
       /Not responding.*Follower \(last known\).*0x[0-9a-f]+\s+Lag\s+–.*Last known values, from \d/s,

@@ -52,14 +52,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'haproxy'], 'on the 
   test('the open Cluster view opens sessions only for a requested check', async () => {
     const { page, complaints } = await openAppPage(app.url, { width: 1366, height: 768 });
     await waitUntilConnected(page);
-    const view = await openClusterView(page);
+    await openClusterView(page);
     const row = getClusterServerRow(page, rig.address);
     await getClusterServerRow(page, rig.getAddress(3)).getByText('Yes', { exact: true }).waitFor();
     using recording = rig.traffic.record();
     const countSessions = () => recording.exchanges.filter(({ operation }) => operation === 'connect').length;
     await row.getByText('Check expired').waitFor({ timeout: 70_000 });
     expect(countSessions()).toBe(0);
-    await view.getByRole('button', { name: 'Check again' }).click();
+    await row.getByRole('button', { name: 'Check expired' }).click();
     await row.getByText('Yes', { exact: true }).waitFor();
     expect(countSessions()).toBeGreaterThanOrEqual(3);
     expect(complaints).toEqual([]);

@@ -88,7 +88,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'notificat
     onTestFinished(() => ensemble.stopAll());
     const { page } = await suite.openShared(ensemble.connectString, { readOnly: true }, { width: 1280 });
     // Until their IDs are known, the servers have longer labels.
-    await getStatusLine(page).getByText('#3').waitFor();
+    await getStatusLine(page).getByText('Server 3').waitFor({ state: 'attached' });
     const roles = getStatusLine(page).getByText(/^(Leader|Follower)$/);
     await roles.nth(2).waitFor();
 

@@ -145,8 +145,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'on the production 
       await waitUntilConnected(page);
       const api = await app.api();
       const { connectionId } = (await api.call('connections.list', {}))[0]!;
-      const zxids = page.locator('.servers .zxid');
-      await expect.poll(() => zxids.count(), WAIT).toBe(3);
+      const zxid = page.locator('.servers .zxid');
+      await zxid.waitFor();
       await navigateToNode(page, '/flag');
       await pasteIntoEditor(page, '/flag', 'on');
       // Without polls, only the session's replies can update the status bar.
@@ -155,8 +155,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'on the production 
       await other.sync('/flag');
       const { stat } = await other.getData('/flag');
       expect(stat.version).toBe(1);
-      await expect.poll(async () => BigInt(await zxids.first().innerText()), WAIT).toBeGreaterThanOrEqual(stat.mzxid);
-      expect((await zxids.allTextContents()).map((text) => text.startsWith('≥'))).toEqual([false, true, true]);
+      await expect.poll(async () => BigInt(await zxid.innerText()), WAIT).toBeGreaterThanOrEqual(stat.mzxid);
       await captureScreenshotVariants(app, page, 'status-bar-after-save');
 
       await api.call('settings.set', { clusterPollMs: 2_000 });

@@ -36,9 +36,17 @@ describeWithPrerequisites(['chromium'], 'a rolling restart in the window', () =>
     await getRow((followerIndex + 1) % 3)
       .getByText('No', { exact: true })
       .waitFor();
-    await getRow(followerIndex).getByText('Yes', { exact: true }).waitFor();
-    await cluster.getByText('only 1 of 3 voters would remain').waitFor();
+    expect(await getRow(followerIndex).getByText('Yes', { exact: true }).count()).toBe(0);
+    await getRow((followerIndex + 1) % 3)
+      .getByRole('button', { name: 'No', exact: true })
+      .click();
+    await page.getByRole('dialog').getByText('only 1 of 3 voters would remain').waitFor();
+    await page
+      .getByRole('dialog')
+      .getByText(`Server ${followerIndex + 1} is not serving requests`)
+      .waitFor();
     await captureScreenshotVariants(app, page, 'stop-checks');
+    await page.keyboard.press('Escape');
 
     await cluster.getByRole('button', { name: 'Rolling restart…' }).click();
     const view = page.getByRole('region', { name: 'Rolling restart', exact: true });

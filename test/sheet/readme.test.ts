@@ -206,8 +206,7 @@ test('failover', async () => {
   await waitForText(/0x2000/, leader);
   await captureFrame(3);
 
-  await clickButton(/^Actions for server/, servers.filter({ hasText: 'You killed this server.' }));
-  await page.getByRole('menuitem', { name: 'Start', exact: true }).click();
+  await clickButton('Start', servers.filter({ hasText: 'You killed this server.' }));
   await page.mouse.move(0, 0);
   await waitForText('3 of 3 servers online', cluster);
   await captureFrame(4);

@@ -15,7 +15,11 @@ export const getClusterServerRow = (page: Page, server: string): Locator =>
   page
     .getByRole('table', { name: /^Servers in/ })
     .getByRole('rowgroup')
-    .filter({ has: page.getByRole('button', { name: server, exact: true }) });
+    .filter({ has: page.getByTitle(server, { exact: true }) });
 
 export const getServerCard = (page: Page, server: string): Locator =>
-  page.getByRole('listitem').filter({ has: page.getByRole('button', { name: `Open ${server} in Cluster` }) });
+  page
+    .getByRole('listitem')
+    .filter({
+      has: page.getByRole('button', { name: /^Open .* in Cluster/ }).and(page.getByTitle(server, { exact: true })),
+    });

@@ -108,6 +108,16 @@ export function toLocalEnsemblePollResult({ servers }: ManagedEnsembleStatus): E
   };
 }
 
+/** Returns the myid of each server whose address is known. A local ensemble's are known even while it is stopped. */
+export const mapMemberIds = (
+  members: ClusterStatus['members'],
+  localEnsemble: ManagedEnsembleStatus | undefined,
+): ReadonlyMap<string, bigint> =>
+  new Map([
+    ...(members ?? []).flatMap(({ server, id }) => (server === null ? [] : [[server, id] as const])),
+    ...(localEnsemble?.servers ?? []).map((server) => [getLocalAddress(server), BigInt(server.id)] as const),
+  ]);
+
 const getLocalAddress = ({ clientPort }: ManagedServerStatus): string => `127.0.0.1:${clientPort}`;
 
 function classifyLocalServer({ state, role }: ManagedServerStatus): MemberState {

@@ -96,37 +96,22 @@ function getNewEpochSync({ role, epoch }: ServerStatus, live: readonly ServerSta
   return isCounted ? 'synced' : 'unconfirmed';
 }
 
-export interface CurrentZxid {
-  readonly zxid: bigint;
-  /** Whether the ensemble has moved on since the server reported this zxid, which then says nothing about its lag. */
-  readonly isLowerBound: boolean;
+/**
+ * Returns the newest zxid that the online servers or the session have seen, or null if there is none.
+ *
+ * @param sessionZxid The zxid of the session's latest reply, which can be newer than the last poll.
+ */
+export function findLatestZxid(rows: readonly ServerRow[], sessionZxid: bigint): bigint | null {
+  const polled = rows.flatMap(({ isLive, latest: { zxid } }) => (isLive && zxid !== null ? [zxid] : []));
+  return polled.length === 0 ? null : polled.reduce((max, zxid) => (zxid > max ? zxid : max), sessionZxid);
 }
 
-/**
- * Returns the newest known zxid of each online server, by address. The session's replies are newer than the last poll.
- *
- * @param session The server that the session is connected to, and the zxid of its latest reply.
- */
-export function listCurrentZxids(
-  rows: readonly ServerRow[],
-  session: { readonly server: string | null; readonly lastZxid: bigint } | null,
-): Map<string, CurrentZxid> {
-  const polled = rows.flatMap(({ address, isLive, latest: { zxid, current } }) =>
-    isLive && zxid !== null ? [{ address, zxid, current }] : [],
-  );
-  const own = rows.some(({ address }) => address === session?.server)
-    ? polled.find(({ address }) => address === session?.server)
-    : polled.find(({ current }) => current);
-  const lastZxid = session?.lastZxid ?? 0n;
-  const isPollOutdated = polled.every(({ zxid }) => zxid < lastZxid);
-  return new Map(
-    polled.map((each) => [
-      each.address,
-      each === own
-        ? { zxid: each.zxid > lastZxid ? each.zxid : lastZxid, isLowerBound: false }
-        : { zxid: each.zxid, isLowerBound: isPollOutdated },
-    ]),
-  );
+/** Returns whether the ensemble has one leader, and the Cluster view shows every other server online without any lag. */
+export function areAllInSync(rows: readonly ServerRow[]): boolean {
+  const isSynced = ({ isLive, latest, newEpochSync }: ServerRow): boolean =>
+    isLive && (newEpochSync === null ? latest.lag === 0 : newEpochSync === 'synced');
+  const others = rows.filter(({ isLive, latest }) => !isLive || latest.role !== 'leader');
+  return others.length > 0 && others.length === rows.length - 1 && others.every(isSynced);
 }
 
 /** Returns the server whose values represent the ensemble: the leader, or else the first server that is online. */

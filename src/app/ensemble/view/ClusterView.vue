@@ -94,7 +94,7 @@ runWhileOnScreen(
           />
           <template #footer><MemberNotes :status="state.status" :servers="servers" /></template>
         </ViewSection>
-        <div class="columns"><SlotOutlet :of="clusterSectionSlot" :props="{ connectionId }" /></div>
+        <SlotOutlet :of="clusterSectionSlot" :props="{ connectionId }" />
         <DynamicConfiguration :status="state.status" />
       </template>
       <LoadingIndicator v-else-if="!state.failure" />
@@ -113,11 +113,3 @@ runWhileOnScreen(
     </template>
   </ViewPage>
 </template>
-
-<style scoped>
-.columns {
-  display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(min(480px, 100%), 1fr));
-  gap: var(--s-4);
-}
-</style>

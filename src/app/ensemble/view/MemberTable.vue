@@ -87,13 +87,16 @@ function moveFocus(event: KeyboardEvent, step: number): void {
                 type="button"
                 class="name truncate"
                 :title="server.address"
-                :aria-label="server.address"
+                :aria-label="server.label"
                 :aria-pressed="server.address === selected"
                 @keydown.down.prevent="moveFocus($event, 1)"
                 @keydown.up.prevent="moveFocus($event, -1)"
               >
                 {{ server.name }}
               </button>
+              <span v-if="server.isNamedById && !server.unreached" class="address muted selectable">{{
+                server.address
+              }}</span>
               <span v-if="server.isLive && server.latest.current" class="current" :title="t('cluster.connectedHelp')">
                 <MapPin :size="13" role="img" :aria-label="t('cluster.connectedHelp')" />
               </span>
@@ -134,6 +137,14 @@ function moveFocus(event: KeyboardEvent, step: number): void {
                 @click.stop="emit('enterAddress', server)"
               >
                 {{ t('cluster.unreached.enter') }}
+              </button>
+              <button
+                v-if="server.controls?.recovery"
+                type="button"
+                class="link"
+                @click.stop="server.controls.recovery.run()"
+              >
+                {{ server.controls.recovery.label }}
               </button>
               <span v-if="server.lastKnownText" class="last-known"
                 ><Clock :size="12" aria-hidden="true" />{{ server.lastKnownText }}</span
@@ -181,6 +192,10 @@ function moveFocus(event: KeyboardEvent, step: number): void {
   max-width: 220px;
   font-weight: var(--weight-strong);
   line-height: var(--control-small);
+}
+
+.address {
+  font-size: var(--text-xs);
 }
 
 .controls {

@@ -5,7 +5,7 @@ import type { ManagedServerStatus } from '../core/poll-result.ts';
 import { defineExtensionPoint } from '../../shared/view/base/extension-point.ts';
 import { defineSlot } from '../../shared/view/base/slot.ts';
 import type { MessageKey } from '../../shared/view/i18n/i18n.ts';
-import type { MenuItem } from '../../shared/view/components/base/menu-item.ts';
+import type { MenuAction, MenuItem } from '../../shared/view/components/base/menu-item.ts';
 
 export interface ServerControls {
   readonly id: number;
@@ -14,6 +14,8 @@ export interface ServerControls {
   readonly downReason: string | null;
   readonly menuLabel: string;
   readonly menu: MenuItem[];
+  /** The menu's action that brings the server back, or null unless it is stopped, killed, crashed or paused. */
+  readonly recovery: Pick<MenuAction, 'label' | 'run'> | null;
 }
 
 /**

@@ -11,9 +11,14 @@ import { findServerOutliers, useClusterStore, type ServerOutlierKind } from './s
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useEnsembleStatusStore } from './stores/status-store.ts';
 import { useHealthTextFormatter } from './status/use-health-text-formatter.ts';
+import { formatServerId, getServerName } from './server-name.ts';
 import { serverControlProviders, type ServerControls } from './extensions.ts';
 
 export interface DisplayedServer extends ServerRow {
+  /** Whether the name is like `Server 2`, which does not say where the server is. */
+  readonly isNamedById: boolean;
+  /** The name for screen readers, which includes the address. */
+  readonly label: string;
   /** Null unless this app runs the server. */
   readonly controls: ServerControls | null;
   /** `neutral` is for a server that the user stopped, killed or paused, or whose state has not been queried. */
@@ -51,9 +56,16 @@ export function useDisplayedServers(connectionId: () => string): ComputedRef<Dis
     return t('cluster.unreached.failed', { address, reason: explainFailure(state, attempt) ?? '' });
   }
 
+  /** A member that was not found has only a placeholder for its address. */
+  function getName({ address, name, unreached }: ServerRow, addresses: readonly string[]): string {
+    if (unreached === undefined) return getServerName(connectionId(), address, addresses);
+    return name === address ? formatServerId(unreached.id) : name;
+  }
+
   return computed(() => {
     const { status } = cluster.of(connectionId());
     if (status === null) return [];
+    const addresses = status.servers.map(({ server }) => server);
     return buildServerRows(status, ensembleStatus.of(connectionId())?.states ?? new Map()).map((row) => {
       const controls = controlFinders.flatMap((find) => find(profileId.value, row.address) ?? [])[0] ?? null;
       const processState = controls?.state ?? 'running';
@@ -66,8 +78,13 @@ export function useDisplayedServers(connectionId: () => string): ComputedRef<Dis
             : (controls?.downReason ?? explainFailure(row.state, row.latest));
       const stateKey =
         unreached && row.state === 'pending' ? 'cluster.unreached.state' : (`status.state.${row.state}` as const);
+      const name = getName(row, addresses);
+      const isNamedById = name !== row.name;
       return {
         ...row,
+        name,
+        isNamedById,
+        label: isNamedById ? `${name} (${row.address})` : row.address,
         myid: controls === null ? row.myid : BigInt(controls.id),
         controls,
         variant: getVariant(row, controls),

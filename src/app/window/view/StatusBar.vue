@@ -12,10 +12,9 @@ import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 import { useCommandsStore } from '../../shared/view/stores/commands.ts';
-import { getConnectionHealth, useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { getConnectionHealth } from '../../connections/view/stores/connections.ts';
 import { useEnsembleStatusStore } from '../../ensemble/view/stores/status-store.ts';
 import { useProfilesStore } from '../../connections/view/stores/profiles.ts';
-import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import Spinner from '../../shared/view/components/base/Spinner.vue';
 import Tooltip from '../../shared/view/components/base/Tooltip.vue';
 import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
@@ -86,12 +85,6 @@ async function copySessionId(): Promise<void> {
   await copyText(formatHexId(connection.sessionId));
 }
 
-async function revokeWrites(): Promise<void> {
-  await useConnectionsStore()
-    .allowWrites(connection.connectionId, false)
-    .catch((thrown: unknown) => useToastsStore().showError(t('connection.permit.failed'), thrown));
-}
-
 /** A fault behind a load balancer belongs to no member, so only the sentence can report it. */
 const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }) => via === 'balancer'));
 </script>
@@ -137,7 +130,7 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
       type="button"
       class="read-only text-warning"
       :title="t('connection.permit.end')"
-      @click="revokeWrites"
+      @click="commands.run('lockConnection')"
     >
       <LockOpen :size="13" aria-hidden="true" />{{
         t('connection.permit.until', { time: time(connection.writableUntilMs) })
@@ -167,8 +160,8 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
       <StatusBarServers v-if="ensemble && !hasHiddenFault" :connection-id="connection.connectionId" />
       <RunningJobsIndicator />
       <span v-if="connection.load.queued > 0">{{ t('workbench.queued', { n: number(connection.load.queued) }) }}</span>
-      <span v-if="connection.load.inFlight > 0" class="in-flight">{{
-        t('workbench.inFlight', { n: number(connection.load.inFlight) })
+      <span class="in-flight truncate">{{
+        connection.load.inFlight > 0 ? t('workbench.inFlight', { n: number(connection.load.inFlight) }) : ''
       }}</span>
     </div>
   </section>
@@ -249,7 +242,6 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
   margin-left: calc(-1 * var(--s-1));
 }
 
-/* The request counts come and go inside this container, so they do not change which servers fit into it. */
 .middle {
   display: flex;
   flex: 1;
@@ -261,15 +253,19 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
   container: servers / inline-size;
 }
 
-/* A notification leaves room for the roles of three servers, but not for their zxids. */
-.window-footer:has(.toast) .middle:has(.small .optional) {
+/* A notification leaves room for the roles of three servers. */
+.window-footer:has(.toast) .middle:has(.plain) {
   flex-basis: auto;
   width: 280px;
 }
 
-/* Each request would push the last role out of sight. */
-@container servers (width < 420px) {
-  .window-footer:has(.toast) .middle:has(.small .optional) .in-flight {
+/* The count comes and goes with each request, so its room is reserved, and the servers need not be fitted again. */
+.in-flight {
+  min-width: 80px;
+}
+
+@container servers (width < 600px) {
+  .middle:has(.plain) .in-flight {
     display: none;
   }
 }

@@ -14,7 +14,7 @@ const healthStore = useHealthStore();
 const alerts = computed(() =>
   (healthStore.of(connectionId)?.alerts ?? [])
     .filter(({ code, facts }) => CODES.includes(code) && facts['archive'] === archive)
-    .map((alert) => ({ key: alert.key, ...localizeHealthFinding(alert, []) })),
+    .map((alert) => ({ key: alert.key, ...localizeHealthFinding(connectionId, alert, []) })),
 );
 </script>
 

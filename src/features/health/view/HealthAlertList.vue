@@ -26,7 +26,9 @@ function isRecovered(alert: HealthAlert): boolean {
   const status = ensembleStatus.of(state.connectionId);
   return status !== null && hasAlertRecovered(alert, status);
 }
-const alerts = computed(() => state.alerts.map((alert) => ({ alert, ...localizeHealthFinding(alert, servers) })));
+const alerts = computed(() =>
+  state.alerts.map((alert) => ({ alert, ...localizeHealthFinding(state.connectionId, alert, servers) })),
+);
 const pending = computed(() => state.pending.filter((alert) => !isRecovered(alert)));
 const unmeasured = computed(() =>
   state.unmeasured.map((rule) => t(`health.rules.names.${rule as AlertRuleName}`)).join(t('common.between')),
@@ -73,7 +75,7 @@ function toggleSilence({ key, silentUntilMs }: HealthAlert): void {
       :confidence="alert.confidence"
       :key="`pending ${alert.key}`"
       severity="info"
-      :title="localizeHealthFinding(alert, servers).title"
+      :title="localizeHealthFinding(state.connectionId, alert, servers).title"
       :text="t('health.alerts.pending', { time: time(alert.sinceMs) })"
     />
     <FindingRow v-if="unmeasured" severity="info" :title="t('health.alerts.unmeasured')" :text="unmeasured" />

@@ -7,7 +7,7 @@ import { DOWNSAMPLE_INTERVAL_MS } from '../core/history/timeline.ts';
 import { HEALTH_METRICS } from '../core/metrics.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import { localizeMetricValue } from './finding-text.ts';
-import { getShortServerName } from '#app/ensemble/core/server-names.ts';
+import { getServerName } from '#app/ensemble/view/server-name.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { buildTimeAxisLabels, useChartWidth } from './chart-axis.ts';
@@ -32,7 +32,8 @@ const MAX_NAME_WIDTH_PX = 60;
 /** The width of a legend item's sample line and spacing. */
 const LEGEND_ITEM_EXTRA_PX = 40;
 
-const { span, before, rules, zoomed } = defineProps<{
+const { connectionId, span, before, rules, zoomed } = defineProps<{
+  connectionId: string;
   span: HealthTimeSeries;
   before: HealthTimeSeries | null;
   rules: AlertRulesConfig;
@@ -64,7 +65,7 @@ const legend = computed(() => {
   const texts = {
     leads:
       span.servers.length === 1
-        ? getShortServerName(span.servers[0] ?? '', span.servers)
+        ? getServerName(connectionId, span.servers[0] ?? '', span.servers)
         : t('health.chart.legendLeader'),
     plain: t('health.chart.legendOthers'),
     beyond: t('health.chart.legendAbove'),
@@ -82,13 +83,14 @@ const legend = computed(() => {
 
 /** Shortens a long server name to its end, which is usually the part that differs between servers. */
 function abbreviateName(server = ''): string {
-  const name = getShortServerName(server, span.servers);
+  const name = getServerName(connectionId, server, span.servers);
   return estimateTextWidth(name) <= MAX_NAME_WIDTH_PX ? name : (/:\d+$/.exec(name)?.[0] ?? `…${name.slice(-7)}`);
 }
 
 const terms = computed(() =>
   buildLeadershipChartSegments(span, axis.value).map((term) => {
-    const server = term.leader === null ? t('health.chart.none') : getShortServerName(term.leader, span.servers);
+    const server =
+      term.leader === null ? t('health.chart.none') : getServerName(connectionId, term.leader, span.servers);
     const title =
       term.leader === null || term.epoch === null ? server : t('health.chart.epoch', { server, epoch: term.epoch });
     return {
@@ -114,7 +116,7 @@ const marks = computed(() => {
     else spots.push({ x, room: x - (last?.x ?? HEALTH_CHART_LAYOUT.label / 2) - 16, events: [event] });
   }
   return spots.map(({ x, room, events }) => {
-    const texts = events.slice(0, 10).map((event) => formatHealthEvent(event, span.servers));
+    const texts = events.slice(0, 10).map((event) => formatHealthEvent(connectionId, event, span.servers));
     return {
       x,
       bad: events.some(({ kind }) => kind === 'firing'),

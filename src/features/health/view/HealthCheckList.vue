@@ -56,7 +56,7 @@ const formatter: HealthReportFormatter = {
           : t(`health.reasons.${reason}`, { needs }),
     }),
   confidence: formatConfidenceLabelSuffix,
-  finding: (finding) => localizeHealthFinding(finding, servers),
+  finding: (finding) => localizeHealthFinding(connectionId, finding, servers),
   get forecastHeading() {
     return t('health.forecasts.heading');
   },
@@ -71,7 +71,7 @@ const isFiringAlert = ({ code, facts }: HealthFinding): boolean =>
   false;
 const rows = computed(() =>
   report.value?.points.flatMap(({ point, findings }) =>
-    findings.map((finding) => ({ point, finding, ...localizeHealthFinding(finding, servers) })),
+    findings.map((finding) => ({ point, finding, ...localizeHealthFinding(connectionId, finding, servers) })),
   ),
 );
 const formatSummary = ({ points }: HealthCheckReport): string =>

@@ -69,7 +69,7 @@ const eventColumns = computed((): TableColumn<(typeof events.value)[number]>[] =
     kind: 'name',
     label: t('health.eventColumns.event'),
     wraps: true,
-    text: ({ event }) => formatHealthEvent(event, servers.value),
+    text: ({ event }) => formatHealthEvent(connectionId, event, servers.value),
   },
 ]);
 const isKeeper = computed(() => cluster.of(connectionId).status?.isKeeper === true);
@@ -77,6 +77,7 @@ const missingMetricsText = computed(() => {
   if (!state.value?.serversWithoutMetrics.length) return null;
   const facts = isKeeper.value ? { product: 'keeper', setting: CLICKHOUSE_KEEPER_4LW_COMMANDS } : {};
   return localizeHealthFinding(
+    connectionId,
     createHealthFinding('words', 'info', state.value.serversWithoutMetrics, facts),
     servers.value,
   );
@@ -134,6 +135,7 @@ const exportMenuItems = computed(() =>
     v-if="chartData && chartData.span.points.length > 0"
     ref="chart"
     v-bind="chartData"
+    :connection-id="connectionId"
     :rules="rules"
     @zoom="zoom = $event"
   />

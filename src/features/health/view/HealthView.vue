@@ -73,7 +73,7 @@ const worstAlertText = computed(() => {
   const worst = activeAlerts.value.find((alert) => !isAlertImpliedByEnsembleHealth(alert));
   return worst === undefined
     ? null
-    : localizeHealthFinding(worst, servers.value).title + formatConfidenceLabelSuffix(worst.confidence);
+    : localizeHealthFinding(connectionId, worst, servers.value).title + formatConfidenceLabelSuffix(worst.confidence);
 });
 const quietText = computed(() => {
   if (app.settings.clusterPollMs === 0) return t('health.pollingOff');

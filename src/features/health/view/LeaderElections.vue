@@ -2,7 +2,7 @@
 /** The Cluster view's list of the leader elections that health monitoring has seen, and of a local ensemble's failovers. */
 import { computed, ref } from 'vue';
 import { MS_PER_DAY } from '#core/base/units.ts';
-import { getShortServerName } from '#app/ensemble/core/server-names.ts';
+import { formatServerId, getServerName } from '#app/ensemble/view/server-name.ts';
 import { NO_VALUE } from '#app/ensemble/view/server-fields.ts';
 import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
 import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
@@ -36,7 +36,6 @@ const hasFailovers = computed(() => (failovers.value?.length ?? 0) > 0);
 const openFailover = computed(() => failovers.value?.find(({ id }) => id === selected.value));
 const title = computed(() => t(hasFailovers.value ? 'sessions.failover.section' : 'cluster.elections.title'));
 const servers = computed(() => cluster.of(connectionId).status?.servers ?? []);
-const addresses = computed(() => servers.value.map(({ server }) => server));
 const isStandalone = computed(() => servers.value.some(({ role }) => role === 'standalone'));
 
 function formatElectionTime({ atMs, isObserved }: ElectionRow): string {
@@ -47,8 +46,8 @@ function formatElectionTime({ atMs, isObserved }: ElectionRow): string {
 }
 
 function formatLeader({ election, failover }: ClusterEventRow): string {
-  if (failover?.election) return t('sessions.failover.leader', { server: failover.election.leader });
-  return getShortServerName(election?.server ?? '', addresses.value) || NO_VALUE;
+  if (failover?.election) return formatServerId(failover.election.leader);
+  return getServerName(connectionId, election?.server ?? '') || NO_VALUE;
 }
 
 function formatLeaderless({ election, failover }: ClusterEventRow): string {

@@ -1,7 +1,7 @@
 /** Formats a health event as a short localized text. */
 
 import type { HealthEvent } from '../contract.ts';
-import { getShortServerName } from '#app/ensemble/core/server-names.ts';
+import { getServerName } from '#app/ensemble/view/server-name.ts';
 import { formatConfidenceLabelSuffix, localizeHealthFinding, localizeMetricValue } from './finding-text.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 
@@ -10,7 +10,7 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
  *
  * @param servers The addresses of all servers in the ensemble, which are needed to shorten server names.
  */
-export function formatHealthEvent(event: HealthEvent, servers: readonly string[]): string {
+export function formatHealthEvent(connectionId: string, event: HealthEvent, servers: readonly string[]): string {
   const { t, tryTranslate } = useText();
   if (event.kind === 'job') return tryTranslate(`jobs.kinds.${event.job}`) ?? event.job;
   if (event.kind === 'majorityLost')
@@ -18,10 +18,10 @@ export function formatHealthEvent(event: HealthEvent, servers: readonly string[]
   if (!('server' in event || 'finding' in event)) return t(`health.events.${event.kind}`);
   if ('finding' in event)
     return (
-      t(`health.events.${event.kind}`, { title: localizeHealthFinding(event.finding, servers).title }) +
+      t(`health.events.${event.kind}`, { title: localizeHealthFinding(connectionId, event.finding, servers).title }) +
       formatConfidenceLabelSuffix(event.finding.confidence)
     );
-  const server = getShortServerName(event.server, servers) || '?';
+  const server = getServerName(connectionId, event.server, servers) || '?';
   if (event.kind === 'election' && event.leaderlessMs !== null)
     return t('health.events.leaderless', { server, time: localizeMetricValue(event.leaderlessMs, 'ms') });
   return t(`health.events.${event.kind}`, { server });

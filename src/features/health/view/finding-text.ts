@@ -3,7 +3,7 @@
 import { translateUnit } from '#app/shared/view/i18n/use-format.ts';
 import { formatMetricValue, type MetricUnit } from '../core/units.ts';
 import type { Confidence } from '#core/model/confidence.ts';
-import { getShortServerName } from '#app/ensemble/core/server-names.ts';
+import { getServerName } from '#app/ensemble/view/server-name.ts';
 import type { AlertRuleParseProblem } from '../core/rules/rules-file.ts';
 import {
   getFindingTemplateParams,
@@ -26,6 +26,7 @@ export const localizeMetricValue = (value: number, unit: MetricUnit): string =>
  * @param servers The addresses of all servers in the ensemble, which are needed to shorten server names.
  */
 export function localizeHealthFinding(
+  connectionId: string,
   finding: Parameters<typeof getFindingTemplateParams>[0],
   servers: readonly string[],
 ): HealthFindingText {
@@ -34,7 +35,7 @@ export function localizeHealthFinding(
     (server) =>
       finding.facts['via'] === 'balancer'
         ? t('status.behindBalancer', { server })
-        : getShortServerName(server, servers),
+        : getServerName(connectionId, server, servers),
     localizeMetricValue,
   );
   if (finding.reasonKeyed !== undefined) params['reason'] = translateBackend(finding.reasonKeyed);

@@ -34,7 +34,7 @@ function notifyAboutAlert({
   const workbench = useWorkbenchStore();
   const connection = useConnectionsStore().byId.get(connectionId);
   if (connection === undefined) return;
-  const { title: statement, why } = localizeHealthFinding(alert, connection.servers);
+  const { title: statement, why } = localizeHealthFinding(connectionId, alert, connection.servers);
   const title = statement + formatConfidenceLabelSuffix(alert.confidence);
   const text = t(`health.events.${state}`, { title });
   const show = (): void => {

@@ -1,10 +1,14 @@
 /** Provides the state and the menu of a local server for Overview and Cluster. */
 
 import type { ServerControlsFinder } from '#app/ensemble/view/extensions.ts';
+import type { MenuAction, MenuItem } from '#app/shared/view/components/base/menu-item.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { LocalServerStatus } from '../contract.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 import { useLocalServerMenu } from './use-local-server-menu.ts';
+
+const isRecoveryAction = (item: MenuItem): item is MenuAction =>
+  ['start', 'resume'].includes(item.id) && 'run' in item && item.disabled !== true;
 
 export function useLocalServerControls(): ServerControlsFinder {
   const { t, tryTranslate } = useText();
@@ -23,12 +27,14 @@ export function useLocalServerControls(): ServerControlsFinder {
     const found = store.findServerByAddress(profileId, address);
     if (found === null) return null;
     const { ensemble, server } = found;
+    const menu = buildServerMenu(ensemble, server);
     return {
       id: server.id,
       state: server.state,
       downReason: explainDown(server),
       menuLabel: t('localEnsemble.actionsOfServer', { id: server.id, name: ensemble.name }),
-      menu: buildServerMenu(ensemble, server),
+      menu,
+      recovery: menu.find(isRecoveryAction) ?? null,
     };
   };
 }

@@ -6,18 +6,23 @@ import type { MaintenanceCheck } from '../contract/stop-verdict.ts';
 import { checkMessages } from '../core/check-messages.ts';
 import CheckIcon from './CheckIcon.vue';
 
-const { checks, isRunning = false } = defineProps<{
+const {
+  checks,
+  isRunning = false,
+  formatDetail = (text) => text,
+} = defineProps<{
   checks: readonly MaintenanceCheck[];
   /** Whether the first pending check is in progress. */
   isRunning?: boolean | undefined;
   /** A remark after the checks. */
   note?: string | undefined;
+  formatDetail?: (text: string) => string;
 }>();
 const { t, translateBackend } = useText();
 const running = computed(() => (isRunning ? checks.find(({ state }) => state === 'pending') : undefined));
 
 function describe({ state, detail }: MaintenanceCheck): string {
-  const text = detail === null ? '' : translateBackend(detail);
+  const text = detail === null ? '' : formatDetail(translateBackend(detail));
   return state === 'waived' ? t('maintenance.stop.waived', { detail: text }) : text;
 }
 </script>

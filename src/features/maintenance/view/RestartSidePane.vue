@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The pane beside a rolling restart: its progress, the ensemble, and the settings or the form for them (the slot). */
 import { computed } from 'vue';
-import { getShortServerName } from '#app/ensemble/core/server-names.ts';
+import { getServerName } from '#app/ensemble/view/server-name.ts';
 import { NO_VALUE } from '#app/ensemble/view/server-fields.ts';
 import { useRegionLabel } from '#app/shared/view/base/editor-group-context.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
@@ -18,10 +18,7 @@ const cluster = useClusterStore();
 const ensembleFacts = computed(() => {
   const { servers = [], members = null } = cluster.of(connectionId).status ?? {};
   const leader = servers.find(({ role }) => role === 'leader');
-  const name = getShortServerName(
-    leader?.server ?? '',
-    servers.map(({ server }) => server),
-  );
+  const name = getServerName(connectionId, leader?.server ?? '');
   const online = servers.filter(({ reach }) => reach === 'up');
   const voters = members?.filter(({ votes }) => votes) ?? [];
   const isMajority = voters.length > 0 && voters.every(({ group }) => group === null);

@@ -4,7 +4,7 @@ import { ListRestart } from '@lucide/vue';
 import { defineAsyncComponent, h } from 'vue';
 import { appStartHooks } from '#app/shared/view/base/start-hooks.ts';
 import { hasLiveServers, registerView } from '#app/shared/view/base/views.ts';
-import { clusterActionSlot, clusterSectionSlot, memberColumnProviders } from '#app/ensemble/view/extensions.ts';
+import { clusterActionSlot, memberColumnProviders } from '#app/ensemble/view/extensions.ts';
 import { isStandalone } from '#app/ensemble/core/server-rows.ts';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { statusBarWarningProviders } from '#app/workbench/view/extensions.ts';
@@ -51,10 +51,6 @@ registerView('rollingRestart', {
 clusterActionSlot.add(
   defineAsyncComponent(() => import('./RollingRestartButton.vue')),
   { order: 20 },
-);
-clusterSectionSlot.add(
-  defineAsyncComponent(() => import('./StopChecksSection.vue')),
-  { order: -10 },
 );
 memberColumnProviders.add({
   title: 'maintenance.stop.column',

@@ -4,6 +4,7 @@
  */
 
 import { defineStore } from 'pinia';
+import { effectScope, watch, type EffectScope } from 'vue';
 import type { ClusterStatus } from '#app/ensemble/contract/cluster.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
@@ -11,6 +12,8 @@ import { getBackend, isCallCancelledError, toUiFailure } from '#app/shared/view/
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { findServerOutliers } from '#app/ensemble/view/stores/cluster-outliers.ts';
 import { usePerConnectionState } from '#app/connections/view/stores/connection-state.ts';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { useEnsembleStatusStore } from '#app/ensemble/view/stores/status-store.ts';
 import type { StopChecks } from '../contract.ts';
 import type { StopVerdict } from '../contract/stop-verdict.ts';
 
@@ -20,7 +23,7 @@ const EXPIRY_MS = 45_000;
 interface StopChecksState {
   readonly checks: StopChecks | null;
   readonly failure: Failure | null;
-  /** The roles and the configuration for which the checks were requested. */
+  /** The roles, states and configuration for which the checks were requested. */
   readonly topology: string;
   /** The lags that existed when the checks were requested and have not ended since. */
   readonly checkedLags: readonly string[];
@@ -30,10 +33,18 @@ interface StopChecksState {
   readonly checkedAtMs: number;
 }
 
-const summarizeTopology = ({ servers, config }: ClusterStatus): string =>
+const summarizeTopology = ({ connectionId, servers, config }: ClusterStatus): string =>
   [
     config,
+    summarizeEarlySigns(connectionId),
     ...servers.map(({ server, reach, role, epoch }) => [server, reach, role, role === 'leader' && epoch]),
+  ].join();
+
+/** The loss of the session and the exit of a local server show a change before the next poll does. */
+const summarizeEarlySigns = (connectionId: string): string =>
+  [
+    useConnectionsStore().byId.get(connectionId)?.state,
+    ...(useEnsembleStatusStore().of(connectionId)?.states ?? []),
   ].join();
 
 /**
@@ -48,6 +59,43 @@ function listVoterLags({ servers }: ClusterStatus): string[] {
       if (outliers.has('lag') || outliers.has('epoch')) return [voter.server, `${voter.server} large`];
       return (voter.lag ?? 0) > 0 ? [voter.server] : [];
     });
+}
+
+/** Calls `update` for each change of a connection's ensemble while it has subscribers, and `clear` after the last one. */
+function createSubscriptions(
+  update: (status: ClusterStatus, force: boolean) => Promise<void>,
+  clear: (connectionId: string) => void,
+) {
+  const cluster = useClusterStore();
+  const subscriptions = new Map<string, { count: number; readonly scope: EffectScope }>();
+
+  function follow(connectionId: string): EffectScope {
+    const scope = effectScope(true);
+    const getPolled = () => cluster.of(connectionId);
+    scope.run(() =>
+      watch(
+        [() => getPolled().status, () => getPolled().busy, () => summarizeEarlySigns(connectionId)],
+        ([status, isRefreshing]) => void (status !== null && update(status, isRefreshing)),
+        { immediate: true },
+      ),
+    );
+    return scope;
+  }
+
+  return {
+    subscribe(connectionId: string): void {
+      const subscription = subscriptions.get(connectionId) ?? { count: 0, scope: follow(connectionId) };
+      subscription.count++;
+      subscriptions.set(connectionId, subscription);
+    },
+    unsubscribe(connectionId: string): void {
+      const subscription = subscriptions.get(connectionId);
+      if (subscription === undefined || --subscription.count > 0) return;
+      subscription.scope.stop();
+      subscriptions.delete(connectionId);
+      clear(connectionId);
+    },
+  };
 }
 
 export const useStopChecksStore = defineStore('stopChecks', () => {
@@ -118,5 +166,5 @@ export const useStopChecksStore = defineStore('stopChecks', () => {
     return checks.members.find(({ addresses }) => addresses.includes(address))?.verdict ?? checks.fallback;
   }
 
-  return { of, isOutdated, update, checkAgain, clear, findVerdict };
+  return { of, isOutdated, update, checkAgain, findVerdict, ...createSubscriptions(update, clear) };
 });

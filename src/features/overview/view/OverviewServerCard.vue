@@ -41,7 +41,7 @@ const shortcut = computed(() => {
         type="button"
         class="name truncate"
         :title="server.address"
-        :aria-label="t('overview.openServer', { server: server.address })"
+        :aria-label="t('overview.openServer', { server: server.label })"
       >
         {{ server.name }}
       </button>
@@ -51,7 +51,11 @@ const shortcut = computed(() => {
       }}</span>
     </div>
     <dl class="numeric">
-      <template v-if="showsMyid">
+      <template v-if="server.isNamedById && !server.unreached">
+        <dt>{{ t('cluster.field.address') }}</dt>
+        <dd class="mono">{{ server.address }}</dd>
+      </template>
+      <template v-else-if="showsMyid">
         <dt>{{ t('cluster.field.myid') }}</dt>
         <dd>{{ server.myid ?? NO_VALUE }}</dd>
       </template>

@@ -2,7 +2,7 @@
 
 import { computed, type ComputedRef } from 'vue';
 import { compareBySeverity } from '#core/model/severity.ts';
-import { getShortServerName } from '#app/ensemble/core/server-names.ts';
+import { getServerName } from '#app/ensemble/view/server-name.ts';
 import type { DisplayedServer } from '#app/ensemble/view/use-displayed-servers.ts';
 import { useWrongPasswordHint } from '#app/acl/view/use-wrong-password-hint.ts';
 import { joinText } from '#app/shared/view/i18n/join-text.ts';
@@ -51,7 +51,7 @@ export function useOverviewFindings(
         severity: 'info',
         title: t('overview.election', { time: shortTime(atMs, app.nowMs) }),
         text: joinText(
-          server === '' ? '' : t('overview.electedServer', { server: getShortServerName(server, addresses) }),
+          server === '' ? '' : t('overview.electedServer', { server: getServerName(connectionId, server, addresses) }),
           epoch === undefined ? '' : t('overview.newEpoch', { epoch }),
         ),
         ...createClusterAction(connectionId, server),
@@ -116,7 +116,7 @@ function listLagFindings(connectionId: string, servers: readonly DisplayedServer
 
 function listAlertFindings(connectionId: string, addresses: readonly string[]): OverviewFinding[] {
   return listAlertsNotShownInStatus(connectionId).map((alert) => {
-    const { title, why } = localizeHealthFinding(alert, addresses);
+    const { title, why } = localizeHealthFinding(connectionId, alert, addresses);
     const { key, severity, confidence } = alert;
     const run = (): void => useHealthStore().show(connectionId, 'alerts');
     return { key: `alert ${key}`, severity, confidence, title, text: why, actionLabel: t('overview.openHealth'), run };

@@ -3,7 +3,7 @@
 import { removeMessagePrefix } from '#core/base/keyed-message.ts';
 import type { MemberState } from '#core/model/ensemble-poll.ts';
 import type { ServerStatus } from '../../contract/cluster.ts';
-import { getShortServerName } from '../../core/server-names.ts';
+import { formatServerName } from '../server-name.ts';
 import type { MessageParams } from '#app/shared/view/i18n/use-text.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -60,19 +60,21 @@ const COUNTING_VERDICTS: ReadonlySet<EnsembleHealthVerdict> = new Set(['all', 'b
 /** The error hints that advise retrying a request. They are not shown for a failed status poll. */
 const RETRY_HINTS: ReadonlySet<string> = new Set(['hint.retry', 'hint.lookThenRetry']);
 
-function formatLag({ states, laggingVoters = [] }: EnsembleHealthSummary): string[] {
+function formatLag(view: EnsembleHealthSummary): string[] {
+  const { laggingVoters = [] } = view;
   if (laggingVoters.length === 0) return [];
   const { t, count } = useText();
-  const names = laggingVoters.map((server) => getShortServerName(server, [...states.keys()]));
+  const names = laggingVoters.map((server) => formatServerName(view, server));
   return [count('status.tolerance.lagging', names.length, { servers: names.join(t('common.list')) })];
 }
 
-function formatNotes({ health, states }: EnsembleHealthSummary): string[] {
+function formatNotes(view: EnsembleHealthSummary): string[] {
+  const { health, states } = view;
   const { t, count } = useText();
   return health.notes.map(({ kind, servers, via }) => {
     const isDown = kind === 'unreachable' && servers.every((server) => states.get(server) === 'down');
     const names = servers.map((server) =>
-      via === 'balancer' ? t('status.behindBalancer', { server }) : getShortServerName(server, [...states.keys()]),
+      via === 'balancer' ? t('status.behindBalancer', { server }) : formatServerName(view, server),
     );
     return count(`status.note.${isDown ? 'down' : kind}`, names.length, { servers: names.join(t('common.list')) });
   });

@@ -6,6 +6,7 @@ import type { ServerStatus } from '../../contract/cluster.ts';
 import { deriveEnsembleStatus, isEnsembleLeaderless, type EnsembleStatus } from '../../core/ensemble-status.ts';
 import {
   isOutageDeliberate,
+  mapMemberIds,
   toLocalEnsemblePollResult,
   toEnsemblePollResult,
   type ManagedEnsembleStatus,
@@ -55,6 +56,8 @@ export interface EnsembleHealthSummary extends EnsembleStatus {
   readonly isDeliberate?: boolean;
   /** The voters that are far behind. They count as online, but may be unable to form a quorum. */
   readonly laggingVoters?: readonly string[];
+  /** The myid of each address in `states`, if it is known. */
+  readonly memberIds?: ReadonlyMap<string, bigint>;
 }
 
 /** The age at which an ensemble's status is stale. It equals three intervals of slow polling. */
@@ -103,8 +106,9 @@ export const useEnsembleStatusStore = defineStore('health', () => {
       if (status === null) continue;
       const localEnsemble = listLocalEnsembles().find((each) => each.profileId === profileId);
       const ensemble = deriveEnsembleStatus(toEnsemblePollResult(status, localEnsemble));
+      const memberIds = mapMemberIds(status.members, localEnsemble);
       if (localEnsemble?.state === 'stopped') {
-        summaries.set(connectionId, summarizeStopped(ensemble));
+        summaries.set(connectionId, { ...summarizeStopped(ensemble), memberIds });
         continue;
       }
       const alerts = firingAlertProviders.items
@@ -119,6 +123,7 @@ export const useEnsembleStatusStore = defineStore('health', () => {
         isDeliberate,
         oldSinceMs: app.nowMs - receivedAtMs > STALE_AFTER_MS ? status.atMs : null,
         laggingVoters,
+        memberIds,
         isStopped: false,
       });
     }
@@ -151,6 +156,7 @@ export const useEnsembleStatusStore = defineStore('health', () => {
       alerts,
       severity: getStatusSeverity(ensemble.health, alerts, laggingVoters, isOutageDeliberate(localEnsemble.servers)),
       laggingVoters,
+      memberIds: mapMemberIds(null, localEnsemble),
       oldSinceMs: null,
       isStopped: false,
     };

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Shows what one failover did to each client. A row opens the client's timeline at that moment. */
-import { computed } from 'vue';
+import { computed, useTemplateRef, watch } from 'vue';
 import { formatHexId, parseHexId } from '#core/model/zxid.ts';
 import { formatZnodeLabel, formatZnodePath } from '#core/values/readable-names.ts';
 import ConfidenceBadge from '#app/shared/view/components/patterns/ConfidenceBadge.vue';
@@ -22,6 +22,10 @@ const { duration, time } = useFormat();
 const sessions = useSessionsStore();
 const { recording } = useRecording(connectionId);
 void sessions.refresh(connectionId);
+
+// The report opens below the list of failovers, which is often outside the view.
+const section = useTemplateRef<{ $el: HTMLElement }>('section');
+watch([section, () => failover.id], () => section.value?.$el.scrollIntoView({ block: 'nearest' }), { flush: 'post' });
 
 const title = computed(() =>
   t('sessions.failover.title', { time: time(failover.atMs), cause: describeFailoverCause(failover) }),
@@ -91,6 +95,8 @@ function openTimeline(key: string | null): void {
 
 <template>
   <ViewSection
+    ref="section"
+    class="report"
     :title="title"
     :note="note"
     :empty-text="
@@ -132,3 +138,9 @@ function openTimeline(key: string | null): void {
     </DataTable>
   </ViewSection>
 </template>
+
+<style scoped>
+.report {
+  scroll-margin-block: var(--s-4);
+}
+</style>

@@ -266,6 +266,15 @@ describe('a voter that begins to lag', () => {
     return { ...status, servers: [leader, { ...follower, lag: 0 }, third] };
   }
 
+  const createLocalEnsemble = (state: 'running' | 'killed') =>
+    ({
+      ensembleId: 'e',
+      profileId: 'p',
+      name: 'local',
+      state: 'running',
+      servers: [{ id: 1, clientPort: 2181, observer: false, role: null, state }],
+    }) as unknown as LocalEnsembleStatus;
+
   async function openStopChecks() {
     await openConnection();
     const verdict = { serverId: 1n, verdict: 'safe' as const, isLeader: false, checks: [] };
@@ -296,6 +305,35 @@ describe('a voter that begins to lag', () => {
     await update;
     expect(getVerdict()).toBe('safe');
   });
+
+  it.each([
+    [
+      'the session is lost',
+      undefined,
+      'connections.changed',
+      { connectionId: 'c', profileId: 'p', state: 'connecting' },
+    ],
+    ['a local server exits', undefined, 'localEnsemble.changed', createLocalEnsemble('killed')],
+    ['nothing has changed', 'safe', 'localEnsemble.changed', createLocalEnsemble('running')],
+  ] as const)(
+    'is not needed for a verdict before the next poll: if %s, it is %s',
+    async (_title, verdict, event, value) => {
+      const { store, getVerdict } = await openStopChecks();
+      const status = createStatus(0);
+      const servers = status.servers.map((each, at) => ({ ...each, server: `127.0.0.1:${2181 + at}` }));
+      api.emit('localEnsemble.changed', createLocalEnsemble('running'));
+      api.emit('cluster.changed', { ...status, servers, members: null });
+      store.subscribe('c');
+      onTestFinished(() => store.unsubscribe('c'));
+      await flushMicrotasks();
+      expect(getVerdict()).toBe('safe');
+
+      api.stub('maintenance.stopChecks', () => new Promise<never>(() => undefined));
+      api.emit(event, value as never);
+      await nextTick();
+      expect(getVerdict()).toBe(verdict);
+    },
+  );
 
   it('differs from an observer, whose lag leaves the stop verdicts valid', async () => {
     const { store, getVerdict } = await openStopChecks();

@@ -4,7 +4,7 @@ import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
 import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import { createEmptyStatus } from '#app/ensemble/core/empty-status.ts';
-import { buildServerRows, listCurrentZxids } from '#app/ensemble/core/server-rows.ts';
+import { areAllInSync, buildServerRows, findLatestZxid } from '#app/ensemble/core/server-rows.ts';
 import { addLagAndRecentLatency } from '#app/ensemble/service/compare-polls.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
@@ -112,16 +112,28 @@ test('in the first poll, a server does not lag behind members that were found an
   expect(addLagAndRecentLatency(servers, []).map(({ lag }) => lag)).toEqual([null, 400, 0]);
 });
 
-test.each([
-  [3n, ['5', '4', '6']],
-  [6n, ['6', '4', '6']],
-  [9n, ['9', '≥4', '≥6']],
-])('with the zxid %i in the last reply, the status bar shows %j', (lastZxid, texts) => {
-  const servers = [createStatus(1, 5n), createStatus(2, 4n), createStatus(3, 6n)];
+function buildRows(servers: ServerStatus[]) {
   const status = { connectionId: '', atMs: 0, servers, members: null, takesWrites: true };
-  const rows = buildServerRows(status, new Map(servers.map(({ server }) => [server, 'up'])));
-  const zxids = [...listCurrentZxids(rows, { server: 'zk1:2181', lastZxid }).values()];
-  expect(zxids.map(({ zxid, isLowerBound }) => `${isLowerBound ? '≥' : ''}${zxid}`)).toEqual(texts);
+  return buildServerRows(status, new Map(servers.map(({ server, reach }) => [server, reach === 'up' ? 'up' : 'down'])));
+}
+
+test.each([
+  [3n, 6n],
+  [9n, 9n],
+])('with the zxid %i in the last reply, the status bar shows %i', (lastZxid, zxid) => {
+  const rows = buildRows([createStatus(1, 5n), createStatus(2, 4n), createStatus(3, 6n)]);
+  expect(findLatestZxid(rows, lastZxid)).toBe(zxid);
+});
+
+test.each<[Partial<ServerStatus>, boolean]>([
+  [{}, true],
+  [{ lag: 3 }, false],
+  [{ lag: null }, false],
+  [{ reach: 'down' }, false],
+  [{ role: 'leader' }, false],
+])('with the follower %o, the status bar says "in sync": %s', (change, isInSync) => {
+  const create = (id: number): ServerStatus => ({ ...createStatus(id, 5n), lag: 0 });
+  expect(areAllInSync(buildRows([{ ...create(1), ...change }, create(2), create(3)]))).toBe(isInSync);
 });
 
 /** Scans a tree in which each znode has `width` children, down to `depth`. Each request takes 300 ms. */

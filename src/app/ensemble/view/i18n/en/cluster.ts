@@ -5,6 +5,7 @@ export const clusterMessages = {
   pollInterval: 'Refreshes every {time}',
   manualPolling: 'Automatic refresh is off',
   members: 'Members',
+  serverName: 'Server {id}',
   tableLabel: 'Servers in {name}',
   voters: '{n|1 voting member|{n} voting members}',
   quorum: 'quorum is {n}',

@@ -110,7 +110,12 @@ export const statusMessages = {
     refused: 'The srvr command is disabled on this server, so its state is unknown.',
     unparsed: 'The server’s reply to srvr was empty or could not be parsed, so its state is unknown.',
   },
-  polledZxid: 'The zxid at the last poll. The ensemble has had writes since then, so this is not a lag.',
+  bar: {
+    zxidHelp: 'The newest zxid that Zooscope has seen',
+    polledZxid: 'zxid {zxid} at {time}',
+    inSync: 'in sync',
+    lagging: 'lagging',
+  },
   failureHint: '{message}. {hint}',
   observers: '{n|1 observer|{n} observers} online',
   asOf: '{text} (at {time})',

@@ -8,6 +8,7 @@ export const clusterMessages: TranslationOf<typeof en> = {
   pollInterval: '每 {time}刷新一次',
   manualPolling: '自动刷新已关闭',
   members: '成员',
+  serverName: '服务器 {id}',
   tableLabel: '{name} 的服务器',
   voters: '{n} 个投票成员',
   quorum: 'Quorum 需要 {n} 票',

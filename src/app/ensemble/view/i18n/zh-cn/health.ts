@@ -104,7 +104,12 @@ export const statusMessages: TranslationOf<typeof en> = {
     refused: '服务器未启用 srvr 命令，因此状态未知。',
     unparsed: 'srvr 的响应为空或无法解析，因此状态未知。',
   },
-  polledZxid: '上次轮询时的 zxid。此后集群有新的写入，因此这不表示落后。',
+  bar: {
+    zxidHelp: 'Zooscope 见到的最新 zxid',
+    polledZxid: '{time} 时的 zxid 为 {zxid}',
+    inSync: '已同步',
+    lagging: '落后',
+  },
   failureHint: '{message}。{hint}',
   observers: '{n} 台 Observer 在线',
   asOf: '{text}（{time}）',

@@ -8,6 +8,8 @@ export const maintenanceMessages = {
     outdated: 'Check expired',
     outdatedHint: 'Check again before you stop a server. Each check opens a short session on every server.',
     checkAgain: 'Check again',
+    show: 'Show stop checks',
+    notRunning: 'This server is already down.',
     title: 'Stop checks for {name}',
     checkedAt: 'Checked {time}',
     failedCount: '{failed} of {total} did not pass',

@@ -10,6 +10,8 @@ export const maintenanceMessages: typeof en = {
     outdated: '检查已过期',
     outdatedHint: '停止服务器前请重新检查。每次检查都会在每台服务器上建立一个短暂的会话。',
     checkAgain: '重新检查',
+    show: '显示停机检查',
+    notRunning: '这台服务器已经停机。',
     title: '{name} 的停机检查',
     checkedAt: '检查于 {time}',
     failedCount: '{total} 项中有 {failed} 项未通过',

@@ -231,7 +231,6 @@ export const sessionsMessages = {
     clients: 'Clients',
     event: 'Event',
     time: 'Time',
-    leader: 'Server {server}',
     section: 'Elections and lost servers',
     source: 'Select a failover to see what it did to each client',
     causes: {

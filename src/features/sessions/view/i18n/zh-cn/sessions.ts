@@ -227,7 +227,6 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     clients: '客户端',
     event: '事件',
     time: '时间',
-    leader: '服务器 {server}',
     section: '选举与服务器故障',
     source: '选择一次故障转移，查看它对每个客户端的影响',
     causes: {

@@ -1,43 +1,28 @@
 <script setup lang="ts">
-/** The Cluster view's checks for stopping the selected server. It also starts the checks of all servers. */
-import { computed, onBeforeUnmount, watch } from 'vue';
-import { getShortServerName } from '#app/ensemble/core/server-names.ts';
+/** The checks for stopping one server, which its cell in the Cluster view opens. */
+import { computed } from 'vue';
+import { getServerName } from '#app/ensemble/view/server-name.ts';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
-import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import CheckList from './CheckList.vue';
 import { useStopChecksStore } from './stop-checks-store.ts';
 
-const { connectionId } = defineProps<{ connectionId: string }>();
+/** Matches an address such as `127.0.0.1:2181`. */
+const HOST_AND_PORT = /[\w.-]+:\d+/g;
+
+const { connectionId, address } = defineProps<{ connectionId: string; address: string }>();
 const { t } = useText();
 const { time } = useFormat();
-const cluster = useClusterStore();
 const connections = useConnectionsStore();
 const store = useStopChecksStore();
 const copyText = useCopyToClipboard();
-const isOnScreen = useIsOnScreen();
 
-const polled = computed(() => cluster.of(connectionId));
 const state = computed(() => store.of(connectionId));
-const servers = computed(() => polled.value.status?.servers ?? []);
-const address = computed(() => {
-  const { selectedServer, status } = polled.value;
-  // An address can be selected before it turns out to be a load balancer.
-  if (selectedServer != null && status?.balancers?.includes(selectedServer) !== true) return selectedServer;
-  return (servers.value.find(({ role }) => role === 'leader') ?? servers.value[0])?.server ?? '';
-});
-const name = computed(() =>
-  getShortServerName(
-    address.value,
-    servers.value.map(({ server }) => server),
-  ),
-);
-const verdict = computed(() => store.findVerdict(connectionId, address.value));
+const verdict = computed(() => store.findVerdict(connectionId, address));
 const note = computed(() => {
   if (verdict.value == null || state.value.checks === null) return undefined;
   const { checks } = verdict.value;
@@ -48,10 +33,16 @@ const note = computed(() => {
     : checkedAt;
 });
 const emptyText = computed(() => {
-  if (verdict.value != null || state.value.failure !== null) return undefined;
   if (store.isOutdated(connectionId)) return t('maintenance.stop.outdatedHint');
   return t(verdict.value === null ? 'maintenance.stop.notMatched' : 'maintenance.stop.checking');
 });
+
+/** The backend names servers that share a host by their addresses. */
+function nameServers(detail: string): string {
+  const members = state.value.checks?.members ?? [];
+  const isMember = (text: string): boolean => members.some(({ addresses }) => addresses.includes(text));
+  return detail.replaceAll(HOST_AND_PORT, (text) => (isMember(text) ? getServerName(connectionId, text) : text));
+}
 
 function copyCommand(serverId: bigint): void {
   const connection = connections.byId.get(connectionId)?.name ?? '';
@@ -59,50 +50,38 @@ function copyCommand(serverId: bigint): void {
   const quoted = /^[\p{L}\p{N} _.,:()-]+$/u.test(connection) ? `"${connection}"` : 'NAME';
   void copyText(`zooscope cluster can-stop --connection ${quoted} --server ${serverId}`);
 }
-
-watch(
-  [() => polled.value.status, () => polled.value.busy, isOnScreen],
-  ([status, isRefreshing, isShown]) => {
-    if (!isShown) store.clear(connectionId);
-    else if (status !== null) void store.update(status, isRefreshing);
-  },
-  { immediate: true },
-);
-onBeforeUnmount(() => store.clear(connectionId));
 </script>
 
 <template>
-  <ViewSection
-    v-if="address !== ''"
-    :title="t('maintenance.stop.title', { name })"
-    :note="note"
-    :empty-text="emptyText"
-  >
-    <template #actions>
-      <button
-        v-if="verdict && state.checks?.fallback === null"
-        type="button"
-        class="link"
-        @click="copyCommand(verdict.serverId)"
-      >
-        {{ t('common.copyAsCommand') }}
-      </button>
-      <button type="button" class="link" @click="store.checkAgain(connectionId)">
-        {{ t('maintenance.stop.checkAgain') }}
-      </button>
-    </template>
+  <ViewSection plain :title="t('maintenance.stop.title', { name: getServerName(connectionId, address) })" :note="note">
     <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('maintenance.stop.failed')" />
     <CheckList
       v-else-if="verdict"
-      class="list"
       :checks="verdict.checks"
       :note="verdict.isLeader ? t('maintenance.stop.election') : undefined"
+      :format-detail="nameServers"
     />
+    <p v-else class="text-note">{{ emptyText }}</p>
+    <template #footer>
+      <div class="actions hstack gap-4 text-sm">
+        <button type="button" class="link" @click="store.checkAgain(connectionId)">
+          {{ t('maintenance.stop.checkAgain') }}
+        </button>
+        <button
+          v-if="verdict && state.checks?.fallback === null"
+          type="button"
+          class="link"
+          @click="copyCommand(verdict.serverId)"
+        >
+          {{ t('common.copyAsCommand') }}
+        </button>
+      </div>
+    </template>
   </ViewSection>
 </template>
 
 <style scoped>
-.list {
-  padding: var(--s-2) var(--s-3);
+.actions {
+  margin-top: var(--s-2);
 }
 </style>
