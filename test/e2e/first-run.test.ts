@@ -69,7 +69,12 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await page.getByRole('button', { name: /^Locks .*held by worker-\d, 2 clients waiting/ }).waitFor();
     await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Apps' }).click();
     await page.getByRole('menuitem', { name: 'Locks' }).press('Escape');
-    await page.getByRole('tab', { name: 'readme' }).waitFor();
+    expect(await page.getByRole('tablist', { name: 'Open tabs' }).getByRole('tab').allInnerTexts()).toEqual([
+      'Overview',
+    ]);
+    await openApplication(page, 'Locks');
+    await page.getByRole('button', { name: '/locks/nightly-report' }).waitFor();
+    expect(await page.getByText('Incomplete result').count()).toBe(0);
     await navigateToNode(page, '/config/app/features.json');
     await waitForEditorText(page, '/config/app/features.json', '"percentage"');
     await captureScreenshot(page, 'first-run');
@@ -79,9 +84,11 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await page.getByRole('tab', { name: /Local ensemble/ }).click();
   });
 
-  test('says that this is a sample, and offers to connect to another ensemble', async () => {
+  test('says in the Overview that this is a sample, and offers to connect to another ensemble', async () => {
     const { page } = opened;
     const note = page.getByRole('note').filter({ hasText: 'a sample ensemble that runs on this computer' });
+    expect(await note.count()).toBe(0);
+    await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Overview' }).click();
     await captureScreenshotVariants(app, page, 'first-run-note');
     await note.getByRole('button', { name: 'Connect to your ensemble…' }).click();
     await page.getByRole('dialog', { name: 'New connection' }).getByRole('button', { name: 'Cancel' }).click();

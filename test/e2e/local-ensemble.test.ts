@@ -30,6 +30,8 @@ import {
   readDisplayedSessionId,
   getToast,
   waitForEditorText,
+  getStatusLine,
+  runPaletteCommand,
 } from './support/workbench.ts';
 
 describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
@@ -212,12 +214,22 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await getClusterServerRow(page, `127.0.0.1:${newLeaderPort}`).getByText('You killed this server.').waitFor();
     await area.getByText('No quorum').waitFor();
     await captureScreenshotVariants(app, page, 'lab-cluster-no-quorum');
-    await getClusterServerRow(page, `127.0.0.1:${newLeaderPort}`)
-      .getByRole('button', { name: /^Actions for server/ })
-      .click();
-    await page.getByRole('menuitem', { name: 'Start', exact: true }).click();
+    await getClusterServerRow(page, `127.0.0.1:${newLeaderPort}`).getByRole('button', { name: 'Start' }).click();
     await area.getByText('2 of 3 servers online').waitFor();
     await waitUntilConnected(page);
+    const names = getStatusLine(page).locator('.server .name');
+    expect(await names.allTextContents()).toEqual(['Server 1', 'Server 2', 'Server 3']);
+
+    await area
+      .getByRole('button', { name: /^Server \d killed/ })
+      .first()
+      .click();
+    const report = area.getByRole('region', { name: /: Server \d killed/ });
+    await retryUntilPasses(async () => {
+      const { y, height } = (await report.boundingBox())!;
+      const view = (await area.boundingBox())!;
+      expect(y + Math.min(height, view.height)).toBeLessThan(view.y + view.height + 1);
+    });
   });
 
   test('runs alongside a second one, and keeps its data when it is stopped and started', async () => {
@@ -226,7 +238,10 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     // The "Start local ensemble" button is hidden once an ensemble exists, so that the user does not create a second
     // one by accident.
     expect(await page.getByRole('button', { name: 'Start local ensemble' }).count()).toBe(0);
-    await startAnotherEnsemble(page, 1);
+    await page.getByRole('tab', { name: 'Local ensemble' }).click();
+    await runPaletteCommand(page, 'Start local server');
+    await page.getByRole('dialog').getByRole('button', { name: 'Start', exact: true }).click();
+    await page.getByRole('tab', { name: 'Local server', selected: true }).waitFor();
     await waitUntilConnected(page);
     await goToStartPage(page);
     await ensembleItem(page, 'Local server').getByText('standalone', { exact: true }).waitFor();
@@ -258,7 +273,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await waitUntilConnected(page);
     await page.getByText('The local servers are starting.').waitFor({ state: 'detached' });
     expect(findServerPids(app.home)).toHaveLength(3);
-    await page.getByRole('tab', { name: 'readme' }).click();
+    await navigateToNode(page, '/readme');
     await clickTreeRowMenuItem(page, '/readme', 'Refresh F5');
     await waitForEditorText(page, '/readme', 'written after the second election');
   });

@@ -7,7 +7,7 @@ import SlotOutlet from '../../shared/view/components/base/SlotOutlet.vue';
 import OpenedFileBanner from '../../sources/view/OpenedFileBanner.vue';
 import { useUnresolvedHostsToast } from '../../ensemble/view/use-membership-changes.ts';
 import { EDITOR_GROUP_KEY } from '../../shared/view/base/editor-group-context.ts';
-import { connectionBannerSlot, offlineSourceBarSlot } from '../../workbench/view/extensions.ts';
+import { offlineSourceBarSlot } from '../../workbench/view/extensions.ts';
 import LargeReadsPausedBanner from './LargeReadsPausedBanner.vue';
 import ProductionAliasBanner from './ProductionAliasBanner.vue';
 import ReadOnlyServerOffer from './ReadOnlyServerOffer.vue';
@@ -51,5 +51,4 @@ if (!isViewer()) useUnresolvedHostsToast(() => connection.connectionId);
     :of="offlineSourceBarSlot"
     :props="{ connectionId: connection.connectionId, source: connection.source }"
   />
-  <SlotOutlet :of="connectionBannerSlot" :props="{ profileId: connection.profileId }" />
 </template>

@@ -52,9 +52,6 @@ export const offlineSourceBarSlot = defineSlot<{
   source: NonNullable<ConnectionState['source']>;
 }>();
 
-/** Holds further banners above the content of a connection's tabs. */
-export const connectionBannerSlot = defineSlot<{ profileId: string }>();
-
 export interface StatusBarWarning {
   readonly icon: Component;
   readonly label: string;

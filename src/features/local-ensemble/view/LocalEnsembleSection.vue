@@ -4,10 +4,10 @@
  * its role.
  */
 import { Play, Plus, SlidersHorizontal, Waypoints } from '@lucide/vue';
-import { computed, ref, watch } from 'vue';
+import { computed, ref } from 'vue';
 import type { LocalEnsembleStatus } from '../contract.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { DEFAULT_LOCAL_ENSEMBLE_OPTIONS, isErrorShownInServerList, useLocalEnsemblesStore } from './store.ts';
+import { isErrorShownInServerList, useLocalEnsemblesStore } from './store.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
@@ -15,17 +15,12 @@ import ConfirmDialog from '#app/shared/view/components/base/ConfirmDialog.vue';
 import Spinner from '#app/shared/view/components/base/Spinner.vue';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
 import { runWhileOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
+import { askForEnsembleOptions, createAndOpenEnsemble } from './create-commands.ts';
 import ServerEngineDialog from './ServerEngineDialog.vue';
 import LocalEnsembleCard from './LocalEnsembleCard.vue';
-import NewLocalEnsembleDialog from './NewLocalEnsembleDialog.vue';
 import RemoveLocalEnsembleDialog from './RemoveLocalEnsembleDialog.vue';
 import StandardPortsButton from './StandardPortsButton.vue';
 
-const { opensDialogInitially = false } = defineProps<{
-  /** Whether to open the options dialog immediately. */
-  opensDialogInitially?: boolean;
-}>();
-const emit = defineEmits<{ create: [servers: 1 | 3] }>();
 const { t } = useText();
 const copy = useCopyToClipboard();
 const store = useLocalEnsemblesStore();
@@ -34,9 +29,6 @@ const workbench = useWorkbenchStore();
 const ensembleToStop = ref<LocalEnsembleStatus | null>(null);
 const ensembleToRemove = ref<LocalEnsembleStatus | null>(null);
 const ensembleToSwitch = ref<LocalEnsembleStatus | null>(null);
-/** The initial server count for the options dialog, or null while the dialog is closed. */
-const dialogServerCount = ref<number | null>(opensDialogInitially ? DEFAULT_LOCAL_ENSEMBLE_OPTIONS.servers : null);
-const knownFolder = computed(() => store.ensembles.find(({ zookeeper }) => zookeeper !== null)?.zookeeper ?? null);
 /** Whether an ensemble is being created but does not appear in the list yet. */
 const isCreating = computed(
   () => store.creating !== null && store.ensembles.every(({ state }) => state !== 'starting'),
@@ -65,18 +57,6 @@ async function stop(): Promise<void> {
   if (ensemble !== null) await runOrShowError(t('localEnsemble.stopFailed'), () => store.stop(ensemble.ensembleId));
 }
 
-function openCreateDialog(servers: number | null): void {
-  dialogServerCount.value = servers;
-}
-
-watch(
-  () => store.ensembles.length,
-  (now, before) => {
-    if (now > before) dialogServerCount.value = null;
-  },
-);
-
-defineExpose({ ask: openCreateDialog });
 runWhileOnScreen(store.subscribe, store.unsubscribe);
 </script>
 
@@ -89,7 +69,7 @@ runWhileOnScreen(store.subscribe, store.unsubscribe);
         :busy="store.creating !== null && store.creating.servers > 1"
         :disabled="store.creating !== null"
         :title="t('localEnsemble.startEnsembleText')"
-        @click="emit('create', 3)"
+        @click="createAndOpenEnsemble(3)"
       >
         {{ t('localEnsemble.startEnsemble') }}
       </Button>
@@ -99,7 +79,7 @@ runWhileOnScreen(store.subscribe, store.unsubscribe);
         :busy="store.creating?.servers === 1"
         :disabled="store.creating !== null"
         :title="t('localEnsemble.startServerText')"
-        @click="emit('create', 1)"
+        @click="createAndOpenEnsemble(1)"
       >
         {{ t('localEnsemble.startServer') }}
       </Button>
@@ -107,7 +87,7 @@ runWhileOnScreen(store.subscribe, store.unsubscribe);
         variant="ghost"
         :icon="SlidersHorizontal"
         :disabled="store.creating !== null"
-        @click="openCreateDialog(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.servers)"
+        @click="askForEnsembleOptions()"
         >{{ t('localEnsemble.withOptions') }}</Button
       >
     </div>
@@ -136,13 +116,9 @@ runWhileOnScreen(store.subscribe, store.unsubscribe);
     <p v-else class="note">{{ t('localEnsemble.empty') }}</p>
     <!-- Creating another ensemble is a secondary action, because the user usually wants to start an existing one. -->
     <div v-if="store.ensembles.length > 0" class="another hstack wrap">
-      <Button
-        size="small"
-        :icon="Plus"
-        :disabled="store.creating !== null"
-        @click="openCreateDialog(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.servers)"
-        >{{ t('localEnsemble.another') }}</Button
-      >
+      <Button size="small" :icon="Plus" :disabled="store.creating !== null" @click="askForEnsembleOptions()">{{
+        t('localEnsemble.another')
+      }}</Button>
       <StandardPortsButton size="small" />
     </div>
     <p class="note aside">{{ t('localEnsemble.stopWithApp') }}</p>
@@ -153,12 +129,6 @@ runWhileOnScreen(store.subscribe, store.unsubscribe);
       :confirm="t('localEnsemble.stopConfirm')"
       @update:open="ensembleToStop = null"
       @confirm="stop"
-    />
-    <NewLocalEnsembleDialog
-      v-if="dialogServerCount !== null"
-      :initial-server-count="dialogServerCount"
-      :known-folder="knownFolder"
-      @close="openCreateDialog(null)"
     />
     <ServerEngineDialog v-if="ensembleToSwitch" :ensemble="ensembleToSwitch" @close="ensembleToSwitch = null" />
     <RemoveLocalEnsembleDialog v-if="ensembleToRemove" :ensemble="ensembleToRemove" @close="ensembleToRemove = null" />

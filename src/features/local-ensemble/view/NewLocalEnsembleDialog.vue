@@ -3,7 +3,7 @@
  * Asks for the options of a new local ensemble. The buttons that create an ensemble with one click use the same default
  * values as this dialog.
  */
-import { computed, ref } from 'vue';
+import { computed, ref, watch } from 'vue';
 import type { LocalServerEngineName } from '../contract.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
@@ -18,9 +18,7 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import ServerEnginePicker from './ServerEnginePicker.vue';
 import KeepRunningOnExitField from './KeepRunningOnExitField.vue';
 
-const { knownFolder, initialServerCount } = defineProps<{
-  /** The Apache ZooKeeper directory that another local ensemble already uses, if any. */
-  knownFolder: string | null;
+const { initialServerCount } = defineProps<{
   /** The initially selected number of servers. */
   initialServerCount: number;
 }>();
@@ -36,7 +34,8 @@ const servers = ref<number>(initialServerCount);
 const observers = ref<number>(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.observers);
 const port = ref<string>('');
 const engine = ref<LocalServerEngineName>(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.engine);
-const folder = ref<string>(knownFolder ?? '');
+/** It starts with the Apache ZooKeeper directory that another local ensemble already uses. */
+const folder = ref<string>(store.ensembles.find(({ zookeeper }) => zookeeper !== null)?.zookeeper ?? '');
 const app = useAppStore();
 const stays = ref<boolean>(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.stays);
 /** Only the first ensemble gets sample data by default. Later ones are usually for the user's own data. */
@@ -81,6 +80,16 @@ const ready = computed(
     (portProblem.value ?? nameProblem.value ?? documentProblem.value) === undefined &&
     engineReady.value &&
     name.value.trim().length <= MAX_NAME_LENGTH,
+);
+
+// Once the new ensemble is listed, the start page shows its progress.
+watch(
+  () => store.ensembles.length,
+  (now, before) => {
+    if (now <= before || !busy.value) return;
+    emit('close');
+    workbench.show(null);
+  },
 );
 
 async function create(): Promise<void> {

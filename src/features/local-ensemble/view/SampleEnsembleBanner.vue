@@ -27,7 +27,7 @@ const isShown = computed(
 </script>
 
 <template>
-  <Banner v-if="isShown" :icon="Info" severity="info">
+  <Banner v-if="isShown" class="sample" :icon="Info" severity="info">
     {{ t('localEnsemble.sampleBanner') }}
     <template #actions>
       <Button size="small" @click="commands.run('newConnection')">{{ t('localEnsemble.connectOwn') }}</Button>
@@ -35,3 +35,10 @@ const isShown = computed(
     </template>
   </Banner>
 </template>
+
+<style scoped>
+.sample {
+  border: 0;
+  border-radius: var(--radius-l);
+}
+</style>

@@ -5,11 +5,12 @@ import { registerCommand } from '#app/shared/view/base/commands.ts';
 import { appStartHooks } from '#app/shared/view/base/start-hooks.ts';
 import { serverControlProviders } from '#app/ensemble/view/extensions.ts';
 import { startPageSections } from '#app/connections/view/start/extensions.ts';
-import { connectionBannerSlot, managedServerProviders } from '#app/workbench/view/extensions.ts';
+import { managedServerProviders } from '#app/workbench/view/extensions.ts';
 import { registerDialog } from '#app/shared/view/stores/dialogs.ts';
 import { localEnsembleProviders } from '#app/ensemble/view/stores/local-servers.ts';
+import { handleCreateCommands } from './create-commands.ts';
+import NewLocalEnsembleDialog from './NewLocalEnsembleDialog.vue';
 import { findLocalServersForConnection } from './managed-servers.ts';
-import SampleEnsembleBanner from './SampleEnsembleBanner.vue';
 import { useLocalEnsemblesStore } from './store.ts';
 import { useLocalServerControls } from './use-local-server-controls.ts';
 import { useStartPageSectionForLocalEnsembles } from './use-start-page-section-for-local-ensembles.ts';
@@ -34,6 +35,7 @@ declare module '#app/shared/view/base/commands.ts' {
 
 declare module '#app/shared/view/stores/dialogs.ts' {
   interface Dialogs {
+    newLocalEnsemble: { readonly initialServerCount: number };
     serverFiles: { readonly ensembleId: string; readonly serverId: number };
   }
 }
@@ -51,12 +53,13 @@ registerCommand('startLocalServer', {
   keywords: ['standalone', 'embedded', 'demo', '单机', '内置'],
   menu: 'file:new',
 });
+registerDialog('newLocalEnsemble', NewLocalEnsembleDialog);
 registerDialog(
   'serverFiles',
   defineAsyncComponent(() => import('./LocalServerFilesDialog.vue')),
 );
 
 appStartHooks.add(() => useLocalEnsemblesStore().start());
+appStartHooks.add(handleCreateCommands);
 startPageSections.add(useStartPageSectionForLocalEnsembles);
-connectionBannerSlot.add(SampleEnsembleBanner);
 managedServerProviders.add(findLocalServersForConnection);

@@ -12,11 +12,6 @@ import type {
 } from '../contract.ts';
 import { translateDefaultLocalName } from '#app/shared/view/i18n/default-local-names.ts';
 import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
-import {
-  DEFAULT_WORKBENCH_LAYOUT,
-  loadWorkbenchLayout,
-  saveWorkbenchLayout,
-} from '#app/workbench/view/stores/layout.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
 import { useServerRolePolling } from './use-server-role-polling.ts';
 
@@ -135,20 +130,6 @@ function createEnsembleActions(
   };
 }
 
-/**
- * For an ensemble with the sample znodes, opens the `/readme` znode in a tab next to the Overview. Does nothing if the
- * user already has a saved tab layout.
- */
-function addReadmeTab({ clients, profileId }: LocalEnsembleStatus): void {
-  if (clients !== true || profileId === '' || loadWorkbenchLayout(profileId) !== DEFAULT_WORKBENCH_LAYOUT) return;
-  saveWorkbenchLayout(profileId, {
-    ...DEFAULT_WORKBENCH_LAYOUT,
-    tabs: ['overview', '/readme'],
-    active: 'overview',
-    recent: ['/readme'],
-  });
-}
-
 /** Returns the default name in the user's language, with a number appended if that name is taken. */
 function findUnusedName(ensembles: readonly LocalEnsembleStatus[], servers: number): string {
   const base = translateDefaultLocalName(servers === 1 ? 'Local server' : 'Local ensemble');
@@ -192,7 +173,6 @@ export const useLocalEnsemblesStore = defineStore('localEnsembles', () => {
   const { subscribe, unsubscribe, resubscribeOnReconnect } = useServerRolePolling();
 
   function storeEnsemble(ensemble: LocalEnsembleStatus): LocalEnsembleStatus {
-    if (!byId.value.has(ensemble.ensembleId)) addReadmeTab(ensemble);
     setInMapRef(storedById, ensemble.ensembleId, ensemble);
     return ensemble;
   }

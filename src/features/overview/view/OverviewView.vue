@@ -21,6 +21,7 @@ import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { findWritableLocalEnsemble } from '../../lab/view/find-lab-ensemble.ts';
 import { useLensesStore } from '../../lenses/view/store.ts';
+import SampleEnsembleBanner from '../../local-ensemble/view/SampleEnsembleBanner.vue';
 import DetectedApplications from './DetectedApplications.vue';
 import { findReferenceReply } from './ensemble-totals.ts';
 import OverviewFindings from './OverviewFindings.vue';
@@ -121,6 +122,7 @@ watch(isConnected, (connected) => {
     </template>
 
     <div class="stack gap-4">
+      <SampleEnsembleBanner :profile-id="connection.profileId" />
       <QuorumOutageSummary v-if="hasQuorumOutage(connectionId)" :connection-id="connectionId" />
       <ul v-if="servers.length > 0" class="cards" :aria-label="t('overview.servers')">
         <OverviewServerCard
