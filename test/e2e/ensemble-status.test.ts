@@ -73,7 +73,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     await card.getByText(/^0x[0-9a-f]+$/).waitFor();
     await card.click();
     await page
-      .getByRole('region', { name: `conf output from ${paused.connectString}` })
+      .getByRole('region', { name: `conf output from Server ${paused.id}` })
       .getByText('syncLimit')
       .waitFor();
     await page.getByRole('navigation').getByRole('button', { name: 'Overview' }).click();

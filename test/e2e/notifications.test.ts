@@ -200,7 +200,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'notificat
     await page.getByRole('navigation').getByRole('button', { name: 'Cluster', exact: true }).click();
     const view = page.getByRole('region', { name: 'Cluster', exact: true });
     await view.getByText('Standalone', { exact: true }).first().waitFor();
-    await view.getByText('a standalone server has no other server to take over').first().waitFor();
+    await view.getByRole('button', { name: 'No', exact: true }).click();
+    await page.getByRole('dialog').getByText('a standalone server has no other server to take over').waitFor();
+    await page.keyboard.press('Escape');
     expect(await view.getByRole('button', { name: /Rolling restart|Change members/ }).count()).toBe(0);
   });
 

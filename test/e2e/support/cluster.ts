@@ -18,8 +18,6 @@ export const getClusterServerRow = (page: Page, server: string): Locator =>
     .filter({ has: page.getByTitle(server, { exact: true }) });
 
 export const getServerCard = (page: Page, server: string): Locator =>
-  page
-    .getByRole('listitem')
-    .filter({
-      has: page.getByRole('button', { name: /^Open .* in Cluster/ }).and(page.getByTitle(server, { exact: true })),
-    });
+  page.getByRole('listitem').filter({
+    has: page.getByRole('button', { name: /^Open .* in Cluster/ }).and(page.getByTitle(server, { exact: true })),
+  });
