@@ -77,7 +77,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
       waitForVisibleText('/config/app/rate-limit'),
     ],
     watchRemoved: [clickButton('Remove watch on /'), waitForVisibleText(englishMessages.watches.none)],
-    cluster: [runCommand(view.cluster.show), clickButton(/^127\.0\.0\.1:\d+$/), waitForVisibleText('zk_server_state')],
+    cluster: [runCommand(view.cluster.show), clickButton(/^Server \d \(127/), waitForVisibleText('zk_server_state')],
     changeMembers: [
       clickButton(englishMessages.maintenanceMembers.open),
       fill(englishMessages.maintenanceMembers.fields.host, '127.0.0.1'),

@@ -65,7 +65,7 @@ export const TABLE_SCREENS = {
   serverDetails: {
     steps: [
       runCommand(text.view.cluster.show),
-      clickButton(/^127\.0\.0\.1:\d+$/),
+      clickButton(/^Server \d \(127/),
       waitForVisibleText('zk_server_state'),
     ],
     after: [({ page }) => page.locator('aside.inspector').press('Escape')],
