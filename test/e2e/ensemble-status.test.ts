@@ -71,16 +71,18 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     const paused = (await ensemble.followers()).find(({ connectString }) => !session.includes(connectString))!;
     const card = getServerCard(page, paused.connectString);
     await card.getByText(/^0x[0-9a-f]+$/).waitFor();
+    // These data directories have no member list, so not every server can provide the myid for the name.
+    const name = await card.getByTitle(paused.connectString, { exact: true }).innerText();
     await card.click();
     await page
-      .getByRole('region', { name: `conf output from Server ${paused.id}` })
+      .getByRole('region', { name: `conf output from ${name}` })
       .getByText('syncLimit')
       .waitFor();
     await page.getByRole('navigation').getByRole('button', { name: 'Overview' }).click();
     await paused.pause();
     const watch = spawnCli(folder, ['monitor', ensemble.connectString, '--count', '1']);
     const check = spawnCli(folder, ['check', ensemble.connectString]);
-    const sentence = `2 of 3 servers online. Server ${paused.id} is not responding.`;
+    const sentence = `2 of 3 servers online. ${name} is not responding.`;
     await page.getByRole('region', { name: 'Overview', exact: true }).getByText(sentence).waitFor();
     expect(await card.innerText()).toMatch(
       /Not responding.*Follower \(last known\).*0x[0-9a-f]+\s+Lag\s+–.*Last known values, from \d/s,

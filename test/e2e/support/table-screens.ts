@@ -63,11 +63,7 @@ export const TABLE_SCREENS = {
   overview: { steps: [runCommand(text.view.overview.show), waitForVisibleText('held by')] },
   cluster: { steps: [runCommand(text.view.cluster.show), waitForVisibleText('3 of 3 servers online')] },
   serverDetails: {
-    steps: [
-      runCommand(text.view.cluster.show),
-      clickButton(/^Server \d \(127/),
-      waitForVisibleText('zk_server_state'),
-    ],
+    steps: [runCommand(text.view.cluster.show), clickButton(/^Server \d \(127/), waitForVisibleText('zk_server_state')],
     after: [({ page }) => page.locator('aside.inspector').press('Escape')],
   },
   watches: { steps: [runCommand(text.view.watches.show), waitForVisibleText(/^\/queue\/job-/)] },
