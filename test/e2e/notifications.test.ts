@@ -88,7 +88,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'notificat
     onTestFinished(() => ensemble.stopAll());
     const { page } = await suite.openShared(ensemble.connectString, { readOnly: true }, { width: 1280 });
     // Until their IDs are known, the servers have longer labels.
-    await getStatusLine(page).getByText('#3').waitFor();
+    await getStatusLine(page).getByText('Server 3').waitFor({ state: 'attached' });
     const roles = getStatusLine(page).getByText(/^(Leader|Follower)$/);
     await roles.nth(2).waitFor();
 
@@ -200,7 +200,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'notificat
     await page.getByRole('navigation').getByRole('button', { name: 'Cluster', exact: true }).click();
     const view = page.getByRole('region', { name: 'Cluster', exact: true });
     await view.getByText('Standalone', { exact: true }).first().waitFor();
-    await view.getByText('a standalone server has no other server to take over').first().waitFor();
+    await view.getByRole('button', { name: 'No', exact: true }).click();
+    await page.getByRole('dialog').getByText('a standalone server has no other server to take over').waitFor();
+    await page.keyboard.press('Escape');
     expect(await view.getByRole('button', { name: /Rolling restart|Change members/ }).count()).toBe(0);
   });
 
