@@ -3,7 +3,7 @@
 import { Download } from '@lucide/vue';
 import { computed } from 'vue';
 import { formatPathsInText } from '#core/values/readable-names.ts';
-import { listPendingSides } from '../../history/core/changes.ts';
+import { listUndoableSides } from '../../history/core/changes.ts';
 import {
   findRestToUndo,
   getEntryOrigin,
@@ -23,6 +23,7 @@ import DetailSection from '../../shared/view/components/patterns/DetailSection.v
 import type { ActivityEntryText } from '../../jobs/view/activity-text.ts';
 import { getUndoVerb, useUndoPreview } from './activity-actions.ts';
 import { useActivityListStore } from './stores/activity-list.ts';
+import ActivityFailureSection from './ActivityFailureSection.vue';
 import ActivityOperationSection from './ActivityOperationSection.vue';
 import ActivityUndoSection from './ActivityUndoSection.vue';
 
@@ -37,8 +38,11 @@ const download = useExportDownload();
 
 const command = computed(() => (entry.job === null ? null : jobToConsoleCommand(entry.job.work)));
 const rest = computed(() => findRestToUndo(entry, list.entries));
-const pending = computed(() => listPendingSides(entry.operations));
+const pending = computed(() => listUndoableSides(entry.operations));
 const pendingNodes = computed(() => pending.value.reduce((sum, { nodes }) => sum + nodes, 0));
+/** The archive of a job that has changed nothing may still hold the znodes that it has tried to write. */
+const written = computed(() => entry.operations.filter(({ outcome }) => outcome?.hasWrittenNothing !== true));
+const failures = computed(() => entry.operations.findLast(({ outcome }) => outcome?.failures)?.outcome?.failures);
 const fields = computed(() => {
   const { job } = entry;
   const work = job?.work;
@@ -80,8 +84,9 @@ const fields = computed(() => {
       <CopyAsCommandButton v-if="command" :command="command" />
     </div>
     <template v-if="!isEntryRunning(entry)">
+      <ActivityFailureSection v-if="failures" :failures="failures" />
       <ActivityOperationSection
-        v-for="operation in entry.operations"
+        v-for="operation in written"
         :key="operation.operationId"
         :operation="operation"
         :names-connection="entry.operations.some(({ ensemble }) => ensemble !== operation.ensemble)"

@@ -46,6 +46,8 @@ const OwnWriteSchema = v.object({
   path: v.string(),
   change: ZnodeChangeKindSchema,
   czxid: Int64Schema,
+  /** See `WrittenZnode`. */
+  lastCzxid: v.optional(v.nullable(Int64Schema)),
   replacedVersion: v.number(),
   /** The time at which the replaced value was written. */
   replacedMs: v.number(),

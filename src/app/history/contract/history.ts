@@ -48,6 +48,10 @@ const MoveRoute = v.object({
 });
 export type MoveRoute = v.InferOutput<typeof MoveRoute>;
 
+/** `reason` is one of a job's result reasons, or an error code. */
+const FailedZnode = v.object({ path: v.string(), reason: v.nullable(v.string()) });
+export type FailedZnode = v.InferOutput<typeof FailedZnode>;
+
 /** How the job of an operation has ended. */
 export const OperationOutcome = v.object({
   /** Absent if they are unknown, or if the second side of an undo has failed without a write. */
@@ -55,6 +59,10 @@ export const OperationOutcome = v.object({
   isIncomplete: v.boolean(),
   /** Set for the job of a command. */
   exitCode: v.optional(v.number()),
+  /** The znodes that have failed or were skipped unexpectedly. */
+  failures: v.optional(v.object({ first: v.array(FailedZnode), total: CountSchema })),
+  /** Set for the job of a command that has certainly changed nothing, and so has nothing to undo. */
+  hasWrittenNothing: v.optional(v.literal(true)),
 });
 export type OperationOutcome = v.InferOutput<typeof OperationOutcome>;
 
@@ -80,6 +88,10 @@ export const HistoryOperation = v.object({
   kind: v.picklist(['setData', 'setAcl', 'delete', 'transfer', 'undo', 'create']),
   /** The affected znode, or the root of the affected subtree. */
   path: NodePathSchema,
+  /**
+   * The common ancestor of the recorded znodes, if it is known. It is above `path` if the operation has created parents.
+   */
+  writtenRoot: v.optional(NodePathSchema),
   /** Set if the operation affected only the descendants of `path`. */
   below: v.optional(v.literal(true)),
   /** The new path, if the operation was a rename. The undo journal records the znodes under their old paths. */
@@ -300,9 +312,18 @@ export const historyEvents = {
  */
 export function operationAffectsPath(operation: HistoryOperation, path: string | null, below: boolean): boolean {
   if (path === null || operation.path === path) return true;
-  const { renamedTo } = operation;
+  const { renamedTo, writtenRoot = operation.path } = operation;
   if (renamedTo !== undefined && (isInSubtree(path, renamedTo) || (below && isInSubtree(renamedTo, path)))) return true;
-  const mayHaveDescendants = operation.nodes > 1 || operation.below === true || operation.archive !== undefined;
-  if (mayHaveDescendants && isInSubtree(path, operation.path)) return true;
-  return below && isInSubtree(operation.path, path);
+
+  const mayBeCreatedParent = isInSubtree(path, writtenRoot) && isInSubtree(operation.path, path);
+  if (mayBeCreatedParent || writtenRoot === path) return true;
+
+  const root = isInSubtree(writtenRoot, operation.path) ? writtenRoot : operation.path;
+  return (mayHaveWrittenBelowRoot(operation) && isInSubtree(path, root)) || (below && isInSubtree(root, path));
+}
+
+/** Without `writtenRoot`, the only znode of a job can be anywhere in the job's subtree. */
+function mayHaveWrittenBelowRoot({ nodes, archive, writtenRoot, below, kind, jobId }: HistoryOperation): boolean {
+  if (nodes > 1 || archive !== undefined) return true;
+  return writtenRoot === undefined && (below === true || kind === 'transfer' || kind === 'undo' || jobId !== undefined);
 }

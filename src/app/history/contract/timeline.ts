@@ -70,6 +70,8 @@ const WriteRecord = v.object({
   kind: v.literal('write'),
   change: ZnodeChangeKindSchema,
   czxid: Int64Schema,
+  /** See `WrittenZnode`. */
+  lastCzxid: v.optional(v.nullable(Int64Schema)),
   /** The version that the write replaced, which is the ACL version for `setAcl`. */
   replacedVersion: v.number(),
   /** The mzxid before the write. */

@@ -1,6 +1,6 @@
 /** Groups the operations of the history into changes. The window, the console and `zooscope undo` all list these. */
 
-import { findCommonAncestor } from '#core/model/znode-path.ts';
+import { findCommonAncestor, isInSubtree } from '#core/model/znode-path.ts';
 import { isSameTarget, type EnsembleTarget } from '../../connections/contract/target.ts';
 import { getUndoId, type ConnectOptions, type HistoryOperation, type MoveEnd } from '../contract/history.ts';
 
@@ -41,8 +41,18 @@ export const findChange = (operations: readonly HistoryOperation[], undoId: stri
 export const findCommonRootOfOperation = ({ path, renamedTo }: HistoryOperation): string =>
   renamedTo === undefined ? path : findCommonAncestor([path, renamedTo]);
 
+/** Returns the root of a subtree that also contains `path`. */
+export function extendRoot(root: string | undefined, path: string): string {
+  if (root === undefined) return path;
+  return isInSubtree(path, root) ? root : findCommonAncestor([root, path]);
+}
+
 export const listPendingSides = (sides: readonly HistoryOperation[]): HistoryOperation[] =>
   sides.filter(({ state }) => state !== 'undone');
+
+/** Returns the sides for which an undo is offered. */
+export const listUndoableSides = (sides: readonly HistoryOperation[]): HistoryOperation[] =>
+  listPendingSides(sides).filter(({ outcome }) => outcome?.hasWrittenNothing !== true);
 
 /** Returns the state of a change, in the words of the commands' output. */
 export function getChangeState(sides: readonly HistoryOperation[]): 'done' | 'unfinished' | 'partly' | 'undone' {

@@ -2,6 +2,7 @@
 
 import type { Acl } from '#core/model/acl.ts';
 import type { JournalWriteRecord, LogCoverageRecord, TimelineRecord, ZnodeStateRecord } from '../contract/timeline.ts';
+import { isWrittenZnode } from './written-znode.ts';
 import {
   addOrigin,
   compareZxids,
@@ -73,7 +74,8 @@ const sortDataChanges = ({ dataChanges }: ZnodeSeries): ZnodeChange[] =>
 function buildSeries(records: readonly TimelineRecord[], coverage: readonly LogCoverageRecord[]): SeriesBuilder {
   const builder = new SeriesBuilder();
   for (const state of select(records, 'state')) builder.addState(state);
-  for (const write of select(records, 'write')) if (write.change === 'create') builder.addOwnCreation(write);
+  for (const write of select(records, 'write'))
+    if (write.change === 'create' && write.lastCzxid === undefined) builder.addOwnCreation(write);
   const txns = select(records, 'txn').sort((a, b) => compareZxids(a.zxid, b.zxid) || a.part - b.part);
   for (const range of coverage)
     builder.addLogRange(
@@ -121,6 +123,17 @@ function isEndKnown(last: ZnodeSeries, records: readonly TimelineRecord[], cover
   return zxid !== null && absences.length > 0 && isCovered(coverage, zxid, absences.reduce(maxZxid));
 }
 
+/** Of a job that was killed, only the value is known. The undo of that job goes by the same evidence. */
+function findWrittenSeries(builder: SeriesBuilder, write: JournalWriteRecord): ZnodeSeries | undefined {
+  if (write.lastCzxid === undefined) return builder.find(write.czxid);
+
+  const inRange = builder.list().filter(({ czxid }) => czxid !== null && isWrittenZnode(write, czxid));
+  if (write.lastCzxid !== null) return inRange.at(-1);
+  return inRange.findLast((series) =>
+    series.dataChanges.values().some(({ kind, dataHash }) => kind === 'create' && dataHash === write.hash),
+  );
+}
+
 /** Returns the change that a journaled write made, or `other` if the write cannot have been applied. */
 function findWrittenChange(series: ZnodeSeries, write: JournalWriteRecord): ZnodeChange | 'other' | undefined {
   const { change: kind, replacedVersion, hash } = write;
@@ -146,7 +159,7 @@ function attributeWrites(builder: SeriesBuilder, writes: readonly JournalWriteRe
   return writes
     .toSorted((a, b) => a.atMs - b.atMs)
     .filter((write) => {
-      const series = builder.find(write.czxid);
+      const series = findWrittenSeries(builder, write);
       const change = series && findWrittenChange(series, write);
       if (change === undefined || change === 'other') return change === undefined;
       change.isOwn = true;
@@ -239,11 +252,14 @@ function listVersionRows(series: ZnodeSeries, key: string, coverage: readonly Lo
   return [...rows, { row: { ...deletion, key: `${key} delete`, series: summary, ...lastSeen }, at }];
 }
 
-function insertUnconfirmed(rows: PlacedRow[], write: JournalWriteRecord): void {
-  const at: Position = [write.afterZxid, AFTER_TXN];
-  const index = rows.findIndex(({ row, at: [zxid] }) => zxid > at[0] || row.kind === 'delete');
+function toUnconfirmedRow(write: JournalWriteRecord): PlacedRow {
   const key = `write ${write.operationId} ${write.change} ${write.replacedVersion}`;
-  rows.splice(index < 0 ? rows.length : index, 0, { row: { kind: 'unconfirmed', key, write }, at });
+  return { row: { kind: 'unconfirmed', key, write }, at: [write.afterZxid, AFTER_TXN] };
+}
+
+function insertUnconfirmed(rows: PlacedRow[], write: JournalWriteRecord): void {
+  const index = rows.findIndex(({ row, at: [zxid] }) => zxid > write.afterZxid || row.kind === 'delete');
+  rows.splice(index < 0 ? rows.length : index, 0, toUnconfirmedRow(write));
 }
 
 /**
@@ -269,10 +285,16 @@ export function mergeTimeline(records: readonly TimelineRecord[], fromZxid = 0n)
       timeline.push({ row: { kind: 'gap', key: `${key} start`, of }, at: [firstZxid, 0] });
     }
     const rows = listVersionRows(series, key, coverage);
-    for (const write of unconfirmed) if (builder.find(write.czxid) === series) insertUnconfirmed(rows, write);
+    for (const write of unconfirmed)
+      if (write.lastCzxid === undefined && builder.find(write.czxid) === series) insertUnconfirmed(rows, write);
     for (const row of rows) timeline.push(row);
     if (index === all.length - 1 && !isEndKnown(series, records, coverage))
       timeline.push({ row: { kind: 'gap', key: 'end', of: 'unknown' }, at: [maxZxid(series.lastZxid, fromZxid), 0] });
+  }
+  // No source shows the znode of such a create, so it has no series.
+  for (const write of unconfirmed.filter(({ lastCzxid }) => lastCzxid !== undefined)) {
+    const index = timeline.findIndex(({ at: [zxid] }) => zxid > write.afterZxid);
+    timeline.splice(index < 0 ? timeline.length : index, 0, toUnconfirmedRow(write));
   }
   const isPagedOut = ({ row, at }: PlacedRow): boolean =>
     // The gap below the oldest loaded version is what the next page has.

@@ -70,7 +70,7 @@ export async function listArchivedJobs(home: string): Promise<RecordedJob[]> {
   // A script may delete its --archive file and use the name again, which then belongs to the newest job.
   const taken = new Set<string>();
   for (const job of found.sort((a, b) => b.record.atMs - a.record.atMs)) {
-    jobs.push(taken.has(job.record.archive) ? { ...job, file: null } : job);
+    jobs.push(taken.has(job.record.archive) ? { ...job, file: null, isSuperseded: true } : job);
     taken.add(job.record.archive);
   }
   return jobs;
@@ -92,7 +92,7 @@ export async function findArchivedJob(home: string, id: string): Promise<Recorde
   return (await listArchivedJobs(home)).find((each) => each.id === id);
 }
 
-async function findArchive({ archive, bytes }: UndoRecord): Promise<string | null> {
+export async function findArchive({ archive, bytes }: UndoRecord): Promise<string | null> {
   if (bytes !== undefined) return (await readSize(archive)) === bytes ? archive : null;
   for (const file of [getPartialExportPath(archive), archive]) if (await readSize(file)) return file;
   return null;

@@ -18,6 +18,7 @@ import { isInScope } from '../core/recreated-znodes.ts';
 import type { OpenedArchive } from './archive-entries.ts';
 import {
   claimJob,
+  findArchive,
   findArchivedJob,
   findJobFolder,
   forgetJob,
@@ -28,7 +29,7 @@ import {
 import { toOperations } from './archived-operations.ts';
 import { listHistoryHomes } from './history-folders.ts';
 import { needsOtherJobs } from './move-halves.ts';
-import type { RecordedJob } from './recorded-job.ts';
+import type { RecordedJob, UndoRecord } from './recorded-job.ts';
 
 const SOURCE_STEP = 0;
 
@@ -46,6 +47,12 @@ interface Cache {
 class JobArchives implements ArchivedChanges {
   readonly #dataDirectory: string;
   #cache: Cache | undefined;
+  /**
+   * The unfinished jobs that had no archive when they were read, by their IDs. A job writes its record first, and no
+   * watched folder changes when its archive gets its first line.
+   */
+  readonly #awaited = new Map<string, UndoRecord>();
+  #begunArchives = 0;
   /** An undo reads its archive several times, and validates it once. */
   #opened: { readonly key: string; readonly archive: OpenedArchive } | undefined;
 
@@ -89,7 +96,13 @@ class JobArchives implements ArchivedChanges {
     const homes = await listHistoryHomes(this.#dataDirectory);
     const folders = homes.flatMap((home) => [join(home, 'undo'), join(home, 'trash')]);
     const stats = await Promise.all(folders.map((folder) => stat(folder).catch(() => null)));
-    return stats.map((each) => each?.mtimeMs).join();
+    for (const [id, record] of this.#awaited)
+      if ((await findArchive(record)) !== null && this.#awaited.delete(id)) this.#begunArchives++;
+    return [...stats.map((each) => each?.mtimeMs), this.#begunArchives].join();
+  }
+
+  #noteMissingArchive({ id, record, file, isSuperseded }: RecordedJob): void {
+    if (file === null && record.state === 'unfinished' && !isSuperseded) this.#awaited.set(id, record);
   }
 
   async forget(operationIds: readonly string[] | null): Promise<void> {
@@ -123,6 +136,8 @@ class JobArchives implements ArchivedChanges {
 
   async #readList(): Promise<HistoryOperation[]> {
     const context = { jobs: await this.#listJobs(), profiles: await this.#readProfiles() };
+    this.#awaited.clear();
+    for (const job of context.jobs) this.#noteMissingArchive(job);
     return context.jobs.flatMap((job) => (job.file === null ? [] : toOperations(job, context)));
   }
 
@@ -136,6 +151,7 @@ class JobArchives implements ArchivedChanges {
   async #readSteps(id: string): Promise<ArchivedOperation[]> {
     const job = await this.#findJob(id);
     if (job === undefined) return [];
+    this.#noteMissingArchive(job);
 
     const folder = await findJobFolder(job);
     const operations = toOperations(job, {

@@ -30,7 +30,7 @@ export function getArchiveSubtree({ record }: RecordedJob, { side }: RecordedSte
 
 export function toOperations(job: RecordedJob, context: JobContext): HistoryOperation[] {
   const { id, record, file } = job;
-  const { atMs, kind, isPartial, undoes, outcome, atomic } = record;
+  const { atMs, kind, isPartial, undoes, outcome, atomic, createdParent } = record;
   const jobId = kind === 'move' ? id : record.together?.[0];
 
   return record.steps.map((step, at) => {
@@ -52,6 +52,7 @@ export function toOperations(job: RecordedJob, context: JobContext): HistoryOper
       },
       ...(kind === 'delete' || kind === 'undo' ? { kind } : { kind: 'transfer', job: kind }),
       path: step.path,
+      ...(step.side === 'TO' && createdParent !== undefined && { writtenRoot: createdParent }),
       ...(route && { route }),
       ...(jobId !== undefined && { jobId }),
       ...(undoes && { undoes: toOperationId(undoes.id, undoes.step) }),

@@ -63,6 +63,8 @@ export const UndoRecord = v.object({
   kind: v.string(),
   ensemble: v.string(),
   path: v.string(),
+  /** The topmost ancestor of its target that the job has created. */
+  createdParent: v.optional(v.string()),
   state: State,
   /** How the last run has ended, unless it was killed. */
   outcome: v.optional(OperationOutcome),
@@ -103,4 +105,6 @@ export interface RecordedJob {
   readonly record: UndoRecord;
   /** The archive's current path, or null if it has been deleted or replaced. */
   readonly file: string | null;
+  /** Set if a later job has taken the name of the archive. */
+  readonly isSuperseded?: true;
 }

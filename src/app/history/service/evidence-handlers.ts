@@ -3,7 +3,6 @@
 import { MS_PER_HOUR } from '#core/base/units.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError, UsageError } from '#core/model/errors.ts';
-import { toRelativePath } from '#core/model/relative-path.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
@@ -13,6 +12,7 @@ import { MAX_LISTED_AUTHORS, type evidenceCommands, type OwnWrite } from '../con
 import { operationAffectsPath } from '../contract/history.ts';
 import { isOnConnection } from '../core/changes.ts';
 import { chooseEvidence, type EvidenceSource } from './evidence-source.ts';
+import { isWrite, toOwnWrite } from './journal-records.ts';
 import type { UndoJournal } from './journal.ts';
 import type { TimelineDeps } from './timeline-handlers.ts';
 import type { TimelineQuery } from './timeline-source.ts';
@@ -29,21 +29,16 @@ async function listOwnWrites(journal: UndoJournal, { connection, path, signal }:
   const { profile, target } = connection;
   const writes: OwnWrite[] = [];
   for (const operation of await journal.listAll()) {
-    const { operationId, atMs, state } = operation;
+    const { operationId, atMs } = operation;
     if (atMs < sinceMs - OPERATION_SLACK_MS || !operationAffectsPath(operation, path, true)) continue;
     if (!isOnConnection(operation, { profileId: profile.id, target }) || isOtherTarget(operation.target, target))
       continue;
 
-    const isUnconfirmed = state === 'kept';
     try {
-      for await (const { path: written, action, stat } of journal.entries(operationId)) {
+      for await (const entry of journal.entries(operationId)) {
         throwIfCancelled(signal);
         if (writes.length === MAX_LISTED_AUTHORS) return writes;
-        if (!isInSubtree(written, path)) continue;
-
-        const replacedVersion = action === 'setAcl' ? stat.aversion : stat.version;
-        const replaced = { czxid: stat.czxid, replacedVersion, replacedMs: Number(stat.mtime) };
-        writes.push({ path: toRelativePath(path, written), change: action, ...replaced, atMs, isUnconfirmed });
+        if (isInSubtree(entry.path, path) && isWrite(entry)) writes.push(toOwnWrite(operation, entry, path));
       }
     } catch (error) {
       // The changes of a damaged record only lack their label.

@@ -52,6 +52,7 @@ const INDEX_LINE_SCHEMAS = {
       bytes: v.number(),
       fileBytes: v.number(),
       outcome: v.optional(OperationOutcome),
+      writtenRoot: HistoryOperation.entries.writtenRoot,
     }),
   }),
   undone: v.object({ undone: v.object({ operationId: v.string(), indexes: v.array(v.number()), whole: v.boolean() }) }),
@@ -65,6 +66,11 @@ const INDEX_LINE_SCHEMAS = {
 type IndexLineKind = keyof typeof INDEX_LINE_SCHEMAS;
 export type IndexLine = v.InferOutput<(typeof INDEX_LINE_SCHEMAS)[IndexLineKind]>;
 const INDEX_LINE_KINDS = Object.keys(INDEX_LINE_SCHEMAS) as IndexLineKind[];
+
+export function toEndLine(operation: HistoryOperation, fileBytes: number): IndexLine {
+  const { operationId, nodes, bytes, outcome, writtenRoot } = operation;
+  return { end: { operationId, nodes, bytes, fileBytes, outcome, writtenRoot } };
+}
 
 export const toLogFileName = (operationId: string): string => `${operationId}.log`;
 

@@ -2,11 +2,13 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { toRelativePath } from '#core/model/relative-path.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import { isOtherTarget } from '../../connections/contract/target.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
+import type { OwnWrite } from '../contract/evidence.ts';
 import { operationAffectsPath, type HistoryOperation } from '../contract/history.ts';
 import {
   MAX_TIMELINE_PAGE_BYTES,
@@ -15,6 +17,7 @@ import {
   type TimelineRecord,
 } from '../contract/timeline.ts';
 import { isOnConnection } from '../core/changes.ts';
+import { identifyWrittenZnode } from '../core/written-znode.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
 import { isPlaceholderBeforeImage } from './read-before-image.ts';
@@ -27,17 +30,36 @@ const MAX_SEARCHED_ARCHIVES = 50;
 const MAX_SEARCHED_ENTRIES = 2_000;
 const origin = { kind: 'journal' } as const;
 
+/** A deletion also saves the ancestors that it keeps. */
+export const isWrite = ({ action, isAncestor }: JournalEntry): boolean => action !== 'delete' || isAncestor !== true;
+
+/** @param root The subtree to which the path of the result is relative. */
+export function toOwnWrite({ atMs, state }: HistoryOperation, entry: JournalEntry, root: string): OwnWrite {
+  const { path, action, stat } = entry;
+  const znode = identifyWrittenZnode(entry);
+  return {
+    path: toRelativePath(root, path),
+    change: action,
+    ...znode,
+    replacedVersion: action === 'setAcl' ? stat.aversion : stat.version,
+    replacedMs: Number(stat.mtime),
+    atMs,
+    isUnconfirmed: state === 'kept' || znode.lastCzxid === null,
+  };
+}
+
 function toRecords({ operationId, atMs }: HistoryOperation, entry: JournalEntry): TimelineRecord[] {
-  const { action, stat, data, acl, after } = entry;
-  const isPlaceholder = isPlaceholderBeforeImage(entry);
+  const { action, stat, data, acl, after, createdIn } = entry;
+  const isPlaceholder = createdIn === undefined && isPlaceholderBeforeImage(entry);
+  const znode = identifyWrittenZnode(entry);
   // Without a czxid, the entry cannot be assigned to a znode. Only the root and the system znodes really have 0.
-  if (stat.czxid === 0n && (isPlaceholder || action === 'create')) return [];
+  if (stat.czxid === 0n && createdIn === undefined && (isPlaceholder || action === 'create')) return [];
   const write: TimelineRecord = {
     kind: 'write',
     change: action,
-    czxid: stat.czxid,
+    ...znode,
     replacedVersion: action === 'setAcl' ? stat.aversion : stat.version,
-    afterZxid: stat.mzxid,
+    afterZxid: createdIn?.firstZxid ?? stat.mzxid,
     // The server replaces an `auth` entry, so such an ACL has no hash.
     hash: isPlaceholder || after?.startsWith('auth:') === true ? null : after,
     atMs,
@@ -94,7 +116,7 @@ async function* findEntries(
   if (archive !== undefined) {
     for await (const batch of journal.readEntries(operationId)) {
       throwIfCancelled(signal);
-      for (const { image } of batch) if (image?.path === path && !image.isAncestor) yield image;
+      for (const { image } of batch) if (image?.path === path && isWrite(image)) yield image;
     }
     return;
   }

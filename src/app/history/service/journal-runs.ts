@@ -5,6 +5,7 @@
 
 import { formatTarget } from '../../connections/contract/target.ts';
 import type { HistoryOperation } from '../contract/history.ts';
+import { extendRoot } from '../core/changes.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { JournalStore, StoredOperation } from './journal-store.ts';
 
@@ -33,10 +34,11 @@ export const listRunIds = (runs: Runs): string[] => runs.map(({ operation }) => 
 
 export function joinRuns([first, ...later]: Runs): HistoryOperation {
   return later.reduce(
-    ({ outcome: _earlier, ...joined }, { operation }) => ({
+    ({ outcome: _earlier, writtenRoot, ...joined }, { operation }) => ({
       ...joined,
       ...(operation.outcome && { outcome: operation.outcome }),
       ...(operation.target && { target: operation.target }),
+      ...(writtenRoot && operation.writtenRoot && { writtenRoot: extendRoot(writtenRoot, operation.writtenRoot) }),
       nodes: joined.nodes + operation.nodes,
       bytes: joined.bytes + operation.bytes,
       state: joinStates(joined, operation),

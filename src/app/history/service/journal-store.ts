@@ -7,6 +7,7 @@ import type { Logger } from '#core/base/logger.ts';
 import { ZooError } from '#core/model/errors.ts';
 import type { AppendOnlyLog } from '#core/transfer/ports.ts';
 import type { HistoryFolder, SharedAppendLog } from '../../shared/service/ports.ts';
+import { extendRoot } from '../core/changes.ts';
 import { getUndoId, type HistoryOperation } from '../contract/history.ts';
 import { parseJournalEntry, removeStoredPasswords, type JournalEntry } from './journal-entry.ts';
 import {
@@ -14,6 +15,7 @@ import {
   HISTORY_INDEX_FILE,
   INDEX_VERSION,
   parseIndexLine,
+  toEndLine,
   toLogFileName,
   type IndexLine,
 } from './journal-index.ts';
@@ -41,7 +43,7 @@ export interface JournalStoreDeps {
 }
 
 /** The size of an operation that has no end in the index. */
-type CountedSize = Pick<HistoryOperation, 'nodes' | 'bytes'> & { readonly fileBytes: number };
+type CountedSize = Pick<HistoryOperation, 'nodes' | 'bytes' | 'writtenRoot'> & { fileBytes: number };
 
 export class JournalStore {
   readonly #deps: JournalStoreDeps;
@@ -160,13 +162,11 @@ export class JournalStore {
 
   /** Ends an operation in memory, so that it can be undone even if the disk fails. The result ends it on disk. */
   close(operation: HistoryOperation, fileBytes: number): Promise<void> {
-    const { operationId, nodes, bytes, outcome } = operation;
+    const { operationId } = operation;
     const hasNewPath = this.#operations.get(operationId)?.operation.path !== operation.path;
     this.#openIds.delete(operationId);
     this.#operations.set(operationId, { operation: this.#withOrigin(operation), fileBytes, undone: new Set() });
-    return this.#write(...(hasNewPath ? [{ op: operation, clean: true }] : []), {
-      end: { operationId, nodes, bytes, fileBytes, outcome },
-    });
+    return this.#write(...(hasNewPath ? [{ op: operation, clean: true }] : []), toEndLine(operation, fileBytes));
   }
 
   markUndone(operationId: string, indexes: readonly number[], whole: boolean): Promise<void> {
@@ -189,10 +189,10 @@ export class JournalStore {
 
   /** Lets all entries of an operation be undone again. */
   reopen({ operation, fileBytes }: StoredOperation, isPartlyUndone: boolean): Promise<void> {
-    const { operationId, nodes, bytes, outcome } = operation;
+    const { operationId } = operation;
     return this.#write(
       { op: operation, clean: !this.#uncleanedIds.has(operationId) },
-      { end: { operationId, nodes, bytes, fileBytes, outcome } },
+      toEndLine(operation, fileBytes),
       ...(isPartlyUndone ? [{ undone: { operationId, indexes: [], whole: false } }] : []),
     );
   }
@@ -270,19 +270,21 @@ export class JournalStore {
 
       const size = this.#countedSizes.get(operationId);
       if (size === undefined) continue;
-      stored.operation = { ...stored.operation, nodes: size.nodes, bytes: size.bytes };
-      stored.fileBytes = size.fileBytes;
+      const { fileBytes, ...counted } = size;
+      stored.operation = { ...stored.operation, ...counted };
+      stored.fileBytes = fileBytes;
     }
   }
 
   async #count(operationId: string): Promise<void> {
     const log = this.log(operationId);
-    const size = { nodes: 0, bytes: 0, fileBytes: 0 };
+    const size: CountedSize = { nodes: 0, bytes: 0, fileBytes: 0 };
     for await (const line of log.read()) size.fileBytes += line.length + 1;
     for await (const line of this.readLines(log)) {
       const image = this.parse(line, operationId);
       if (image === null) continue;
       size.nodes++;
+      size.writtenRoot = extendRoot(size.writtenRoot, image.path);
       size.bytes += image.data?.length ?? 0;
     }
     await log.close();
@@ -320,8 +322,8 @@ export class JournalStore {
     } else if ('end' in line) {
       const stored = this.#operations.get(line.end.operationId);
       if (stored === undefined) return;
-      const { nodes, bytes, fileBytes, outcome } = line.end;
-      stored.operation = { ...stored.operation, nodes, bytes, state: 'done', ...(outcome && { outcome }) };
+      const { fileBytes, ...ended } = line.end;
+      stored.operation = { ...stored.operation, ...ended, state: 'done' };
       stored.fileBytes = fileBytes;
     } else if ('undone' in line) {
       const stored = this.#operations.get(line.undone.operationId);
@@ -362,9 +364,9 @@ export class JournalStore {
   }
 
   #toIndexLines({ operation, fileBytes, undone }: StoredOperation): IndexLine[] {
-    const { operationId, nodes, bytes, state, outcome } = operation;
+    const { operationId, state } = operation;
     const lines: IndexLine[] = [{ op: operation, clean: !this.#uncleanedIds.has(operationId) }];
-    if (state !== 'kept') lines.push({ end: { operationId, nodes, bytes, fileBytes, outcome } });
+    if (state !== 'kept') lines.push(toEndLine(operation, fileBytes));
     if (state === 'undone' || state === 'partly')
       lines.push({ undone: { operationId, indexes: [...undone], whole: state === 'undone' } });
     return lines;

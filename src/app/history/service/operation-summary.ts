@@ -3,8 +3,9 @@
 import { getGrantedPerms } from '#core/model/acl-comparison.ts';
 import { Perms, WORLD_ANYONE_ID } from '#core/model/acl.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
-import { findCommonAncestor, getParentPath, isInSubtree } from '#core/model/znode-path.ts';
+import { getParentPath } from '#core/model/znode-path.ts';
 import { findTableMetadataPath, ListedVersionFinder } from '#core/transfer/counters/application-numbers.ts';
+import { extendRoot } from '../core/changes.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { HiddenAcls, needsSubstituteAcl } from './substitute-acls.ts';
 
@@ -61,8 +62,7 @@ export class OperationSummary {
 
   #addCreated(path: string): void {
     const { created } = this;
-    if (created.count++ === 0) created.root = path;
-    else if (!isInSubtree(path, created.root)) created.root = findCommonAncestor([created.root, path]);
+    created.root = extendRoot(created.count++ === 0 ? undefined : created.root, path);
   }
 
   #addRecreated({ path, kind, stat, isAncestor }: JournalEntry): void {

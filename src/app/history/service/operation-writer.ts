@@ -4,6 +4,8 @@ import type { HistoryOperation, OperationOutcome } from '../contract/history.ts'
 import { ZooError } from '#core/model/errors.ts';
 import type { ZnodeBeforeImage, UndoBeforeImageStore } from '#core/transfer/api.ts';
 import type { AppendOnlyLog } from '#core/transfer/ports.ts';
+import { extendRoot } from '../core/changes.ts';
+import { FailedZnodeList, type ZnodeResult } from '../core/failed-znodes.ts';
 import { formatJournalEntry, parseJournalEntry } from './journal-entry.ts';
 import type { JournalStore } from './journal-store.ts';
 
@@ -22,6 +24,8 @@ export interface InProgressJournalOperation extends UndoBeforeImageStore {
    * happen, so that no undo reverts it. Saving the same write again removes the mark.
    */
   discard(path: string, action: ZnodeBeforeImage['action']): void;
+  /** Takes the result of a znode, so that an incomplete operation names those that have failed. */
+  noteResult?(result: ZnodeResult): void;
   /**
    * Ends the operation. An operation without entries is not retained. Repeated calls do nothing, and the promise never
    * rejects.
@@ -46,6 +50,7 @@ interface OperationSize {
   nodes: number;
   bytes: number;
   fileBytes: number;
+  writtenRoot?: string;
 }
 
 export class JournalOperationWriter implements InProgressJournalOperation {
@@ -54,6 +59,7 @@ export class JournalOperationWriter implements InProgressJournalOperation {
   #log: Promise<AppendOnlyLog> | null = null;
   #fileBytes = 0;
   readonly #discarded = new Set<string>();
+  readonly #failures = new FailedZnodeList();
 
   constructor(journal: OperationStore, operation: HistoryOperation) {
     this.#journal = journal;
@@ -96,14 +102,21 @@ export class JournalOperationWriter implements InProgressJournalOperation {
     const packed = await this.#journal.ownStore.pack(lines);
     await log.append(packed);
 
-    let bytes = 0;
-    for (const { data } of images) bytes += data?.length ?? 0;
+    let { bytes, writtenRoot } = this.#operation;
+    for (const { data, path } of images) {
+      bytes += data?.length ?? 0;
+      writtenRoot = extendRoot(writtenRoot, path);
+    }
     this.#fileBytes += measureLines(packed);
-    this.#operation = { ...this.#operation, nodes: this.nodes + images.length, bytes: this.#operation.bytes + bytes };
+    this.#operation = { ...this.#operation, nodes: this.nodes + images.length, bytes, writtenRoot };
   }
 
   discard(path: string, action: ZnodeBeforeImage['action']): void {
     this.#discarded.add(toWriteKey({ path, action }));
+  }
+
+  noteResult(result: ZnodeResult): void {
+    this.#failures.add(result);
   }
 
   async end(incomplete?: OperationOutcome['counts']): Promise<void> {
@@ -119,17 +132,18 @@ export class JournalOperationWriter implements InProgressJournalOperation {
     const log = this.#log;
     if (log === null) return;
     this.#log = null;
+    const failures = this.#failures.summarize();
     this.#operation = {
       ...this.#operation,
       state: 'done',
-      ...(incomplete && { outcome: { counts: incomplete, isIncomplete: true } }),
+      ...(incomplete && { outcome: { counts: incomplete, isIncomplete: true, ...(failures && { failures }) } }),
     };
     if (this.#discarded.size > 0) await this.#removeDiscarded(await log);
     await this.#journal.finish(await log, this.#operation, this.#fileBytes);
   }
 
   async #removeDiscarded(log: AppendOnlyLog): Promise<void> {
-    const size = { nodes: 0, bytes: 0, fileBytes: 0 };
+    const size: OperationSize = { nodes: 0, bytes: 0, fileBytes: 0 };
     try {
       await log.close();
       await this.#journal.ownStore.rewrite(this.operationId, this.#packRemaining(log, size));
@@ -138,8 +152,9 @@ export class JournalOperationWriter implements InProgressJournalOperation {
       if (error instanceof ZooError) return;
       throw error;
     }
-    this.#fileBytes = size.fileBytes;
-    this.#operation = { ...this.#operation, nodes: size.nodes, bytes: size.bytes };
+    const { fileBytes, ...remaining } = size;
+    this.#fileBytes = fileBytes;
+    this.#operation = { ...this.#operation, ...remaining };
   }
 
   /** Yields the lines of the file without the discarded entries, and adds them to `size`. */
@@ -159,6 +174,7 @@ export class JournalOperationWriter implements InProgressJournalOperation {
       if (this.#discarded.has(toWriteKey(entry))) continue;
 
       size.nodes++;
+      size.writtenRoot = extendRoot(size.writtenRoot, entry.path);
       size.bytes += entry.data?.length ?? 0;
       batch.push(line);
       length += line.length;

@@ -8,6 +8,7 @@ import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import type { HistoryOperation } from '../contract/history.ts';
 import type { Recreation } from '../contract/stored-changes.ts';
 import { RecreatedZnodes } from '../core/recreated-znodes.ts';
+import { identifyWrittenZnode, isWrittenZnode } from '../core/written-znode.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { listRecreations } from './journal-recreations.ts';
 import type { UndoJournal } from './journal.ts';
@@ -35,10 +36,8 @@ export async function identifyCurrentZnode(
   return recreations.length === 0 ? { image, identity: 'other' } : { image, identity: 'restored', recreations };
 }
 
-function hasCzxid({ stat, createdIn }: RecordedZnode, czxid: bigint): boolean {
-  if (createdIn === undefined) return czxid === stat.czxid;
-  return czxid >= createdIn.firstZxid && czxid <= (createdIn.lastZxid ?? czxid);
-}
+const hasCzxid = (recorded: RecordedZnode, czxid: bigint): boolean =>
+  isWrittenZnode(identifyWrittenZnode(recorded), czxid);
 
 /** A rebuilt ensemble repeats its zxids. The reply to a multi has no ctime, which is then recorded as 0. */
 function hasCtime({ stat, createdIn }: RecordedZnode, { ctime }: Stat): boolean {

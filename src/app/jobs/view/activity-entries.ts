@@ -2,7 +2,7 @@
 
 import type { EnsembleTarget } from '../../connections/contract/target.ts';
 import { getUndoId, operationAffectsPath, type HistoryOperation } from '../../history/contract/history.ts';
-import { groupChanges, isIncompleteChange, isOnConnection } from '../../history/core/changes.ts';
+import { groupChanges, isIncompleteChange, isOnConnection, listUndoableSides } from '../../history/core/changes.ts';
 import type { TransferJob } from '../contract/jobs.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 
@@ -69,7 +69,7 @@ function sortForUndo(
 
 /** Returns the operation that the entry's Undo button reverts next, or undefined if there is nothing to undo. */
 export const findOperationToUndo = (entry: ActivityEntry): HistoryOperation | undefined =>
-  isEntryRunning(entry) ? undefined : entry.operations.find(({ state }) => state !== 'undone');
+  isEntryRunning(entry) ? undefined : listUndoableSides(entry.operations)[0];
 
 /** Returns the operation with which an incomplete undo would continue, or undefined if the entry is no such undo. */
 export function findRestToUndo(entry: ActivityEntry, entries: readonly ActivityEntry[]): HistoryOperation | undefined {

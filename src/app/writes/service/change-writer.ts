@@ -47,7 +47,7 @@ import {
   type Deletion,
 } from './change.ts';
 import { DeleteRun, describeDeletion } from './delete-run.ts';
-import { combineUndoRecordsOfMove, toJournaledJob, type JournaledJob } from './journaled-job.ts';
+import { combineUndoRecordsOfMove, noteJobResults, toJournaledJob, type JournaledJob } from './journaled-job.ts';
 import { addFeedEntry, type WriteSession } from './session.ts';
 import { splitIntoTransactions } from '../core/transactions.ts';
 
@@ -229,6 +229,7 @@ export class ChangeWriter {
         await record.end();
         throw error;
       });
+      for (const { path, failure } of outcome.left) record.noteResult({ action: 'fail', path, reason: failure.code });
       await record.end(countIncompleteDeletion(outcome));
       if (outcome.deleted > 0) addFeedEntry(session, describeDeletion(deletion, outcome), null);
       return { outcome, operationId: record.nodes > 0 ? record.operationId : null };
@@ -271,8 +272,9 @@ export class ChangeWriter {
       ...(route && { route: reverseMoveRoute(route) }),
       ...(atomic && { atomic }),
     });
+    const onItems = noteJobResults(own, path, listeners.onItems);
     return toJournaledJob(
-      createJob({ ...request, journal, operationId, path, own }, { ...listeners, clock, tools }),
+      createJob({ ...request, journal, operationId, path, own }, { ...listeners, onItems, clock, tools }),
       own,
     );
   }

@@ -1,6 +1,7 @@
 /** Ties a job to the operations in the undo journal that record what it overwrites or deletes. */
 
-import type { JobHandle, JobProgress, JobResult } from '#core/transfer/api.ts';
+import { toAbsolutePath } from '#core/model/relative-path.ts';
+import type { JobHandle, JobProgress, JobResult, TransferJobDeps } from '#core/transfer/api.ts';
 import type { InProgressJournalOperation } from '../../history/service/journal.ts';
 
 export interface JournaledJob {
@@ -29,6 +30,19 @@ export const toJournaledJob = (handle: JobHandle, record: InProgressJournalOpera
     return record !== null && record.nodes > 0 ? record.operationId : null;
   },
 });
+
+/** Returns a listener that also gives a job's results to its operation. Their relative paths begin at `root`. */
+export function noteJobResults(
+  record: InProgressJournalOperation | null,
+  root: string,
+  onItems: TransferJobDeps['onItems'],
+): TransferJobDeps['onItems'] {
+  return (items) => {
+    for (const { action, path, reason } of items)
+      record?.noteResult?.({ action, reason, path: path.startsWith('/') ? path : toAbsolutePath(root, path) });
+    onItems(items);
+  };
+}
 
 /**
  * A move between two ensembles is recorded for undo in two operations, one for each ensemble. This function returns an

@@ -53,7 +53,8 @@ import { toTransferJobOptions, prepareTransferJobSpec } from './job-input.ts';
 import { guardCustomFormats } from './guard-custom-formats.ts';
 import { inferConfigFormats } from './infer-formats.ts';
 import { verifyResumedJob } from './verify-resumed.ts';
-import { removeUndoRecord, saveUndoRecord } from './undo-records.ts';
+import { JobResultTracker } from './job-results.ts';
+import { removeUndoRecord, saveUndoRecord, type JobEnd } from './undo-records.ts';
 import { bindEnsembles } from './bind-ensembles.ts';
 import { formatJsonError, type ErrorReporter } from '#app/shared/cli/report-error.ts';
 
@@ -265,6 +266,9 @@ interface JobRunResult {
 const isResumedRun = ({ settings }: TransferCommand, folder: TransferJobFolder | null): boolean =>
   folder?.interrupted === true && settings.resume === 'resume';
 
+const continuesEarlierRun = (command: TransferCommand, folder: TransferJobFolder | null): boolean =>
+  command.hasEarlierRun === true || isResumedRun(command, folder);
+
 const needsCheck = (command: TransferCommand, folder: TransferJobFolder | null): boolean =>
   folder?.isRouteUnknown === true && isResumedRun(command, folder) && ['import', 'copy'].includes(command.task.verb);
 
@@ -338,7 +342,7 @@ function createTextReport(
 ): TransferReport {
   const { task, settings } = command;
   const write = exportsToStdout(task) ? stderr : stdout;
-  const hasEarlierRun = command.hasEarlierRun === true || isResumedRun(command, folder);
+  const hasEarlierRun = continuesEarlierRun(command, folder);
   const awaitsCheck = needsCheck(command, folder);
   return createTextTransferReport({ task, dryRun: settings.dryRun, hasEarlierRun, awaitsCheck, isTty, write });
 }
@@ -358,6 +362,7 @@ async function executeJob(
   const report = jsonOutput ?? createTextReport(options, folder);
   const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
   const deleted = new DeletedZnodeList();
+  const tracker = new JobResultTracker(task, continuesEarlierRun(command, folder));
 
   const idleTimer = createJobIdleTimer(nowMs);
   const spec = await guardCustomFormats(jobSpec, sides.targetProfileId, options.dataDirectory);
@@ -381,6 +386,7 @@ async function executeJob(
     onItems(items: readonly JobNodeResult[]) {
       countIncompleteNodes(count, task, items);
       deleted.addResults(task, items);
+      tracker.add(items);
       progressDisplay.clear();
       if (listsItems) report.items(items);
     },
@@ -411,7 +417,15 @@ async function executeJob(
     }
     progressDisplay.clear();
     await moveStart?.settle(ended);
-    return await reportJobEnd(sides, options, folder, { ended, interrupted, count, deleted, report, warnings });
+    return await reportJobEnd(sides, options, folder, {
+      ended,
+      interrupted,
+      count,
+      deleted,
+      tracker,
+      report,
+      warnings,
+    });
   } finally {
     interruption.stop();
     await lock?.release();
@@ -424,6 +438,7 @@ interface EndedJob {
   readonly interrupted: number | null;
   readonly count: IncompleteNodeCounts;
   readonly deleted: DeletedZnodeList;
+  readonly tracker: JobResultTracker;
   readonly report: TransferReport;
   readonly warnings: JobWarningPrinter;
 }
@@ -431,14 +446,14 @@ interface EndedJob {
 async function settleArchive(
   { command }: RunOptions,
   folder: TransferJobFolder | null,
-  result: JobResult,
-  exitCode: number,
+  end: JobEnd,
 ): Promise<ArchiveSummary | null> {
   if (folder === null) return null;
+  const { result } = end;
   const archived = await settleAutomaticArchive(command, result);
   const archive = archived && (await summarizeArchive(archived, result));
   if (archived === null || archive === null) return removeUndoRecord(folder.home, folder.folder).then(() => null);
-  const undoId = await saveUndoRecord(folder.home, folder.folder, archived, { result, exitCode });
+  const undoId = await saveUndoRecord(folder.home, folder.folder, archived, end);
   return { ...archive, ...(undoId !== undefined && { undoId }) };
 }
 
@@ -450,13 +465,14 @@ async function reportJobEnd(
   sides: TransferSourceAndTarget,
   options: RunOptions,
   folder: TransferJobFolder | null,
-  { ended, interrupted, count, deleted, report, warnings }: EndedJob,
+  { ended, interrupted, count, deleted, tracker, report, warnings }: EndedJob,
 ): Promise<JobRunResult> {
   const { command } = options;
   const { settings } = command;
 
   const exitCode = chooseExitCode(command, ended, interrupted, count);
-  const archive = await settleArchive(options, folder, ended, isRefusal(ended.failure) ? EXIT_USAGE : exitCode);
+  const end = { result: ended, exitCode: isRefusal(ended.failure) ? EXIT_USAGE : exitCode, tracker };
+  const archive = await settleArchive(options, folder, end);
   if (isRefusal(ended.failure)) {
     printDenials(ended, options);
     throw ended.failure;

@@ -14,12 +14,12 @@ import { formatPatch, PATCH_LABELS } from '#core/model/format-patch.ts';
 import { failsComparison } from '#core/model/strict-comparison.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { JobResult, JobNodeResult } from '#core/transfer/api.ts';
-import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { maskNamesInMessage } from '#core/values/readable-names.ts';
 import type { ArchiveSummary } from './archive.ts';
 import type { DeletedZnodeList } from './deleted-znodes.ts';
 import { hasStoppedOnConflict } from './exit-code.ts';
 import { formatCounterSummary } from './format-counters.ts';
+import { getResultPath, JobResultTracker } from './job-results.ts';
 import { formatLocalFileChanges } from './local-files.ts';
 import type { SubtreeOrExportFileArgument, TransferOperationAndOperands } from './parsed-command.ts';
 import { formatUnknownWrites } from './unknown-write-list.ts';
@@ -58,8 +58,6 @@ export interface TextTransferReportOptions {
   readonly write: (text: string) => void;
 }
 
-/** A znode that failed for one of these reasons is certainly unchanged. */
-const REFUSAL_REASONS = ['NoAuth', 'exists', 'tooBig'];
 const UNCOMPARED_REASONS: Partial<Record<HazardKind, string>> = {
   aclNotCompared: 'digest hashes are hidden without ADMIN permission',
   childrenNotCompared: 'the export may lack children that it could not read',
@@ -89,11 +87,11 @@ export function createTextTransferReport(options: TextTransferReportOptions): Tr
   const { task, dryRun } = options;
   const write = (text: string): void => options.write(maskNamesInMessage(text));
   const printsUndo = !('isLeaf' in task) || options.isTty === true;
-  let mayHaveWritten = options.hasEarlierRun;
+  const results = new JobResultTracker(task, options.hasEarlierRun);
   return {
     items(items) {
+      results.add(items);
       for (const item of items) {
-        mayHaveWritten ||= item.action === 'fail' && !REFUSAL_REASONS.includes(item.reason ?? '');
         // The job's error names the conflict at which it stops.
         if (item.action === 'fail' && item.reason === 'exists') continue;
         const line = formatTransferItem(item, task, dryRun);
@@ -105,19 +103,12 @@ export function createTextTransferReport(options: TextTransferReportOptions): Tr
         [
           ...formatSummary(end, options, isResumable, exitCode),
           ...('isLeaf' in task ? [] : formatDeleted(end, deleted, printsUndo ? archive : null)),
-          ...(printsUndo && (mayHaveWritten || !hasWrittenNothing(end)) ? formatArchive(archive, end) : []),
+          ...(printsUndo && !results.hasWrittenNothing(end) ? formatArchive(archive, end) : []),
         ]
           .map((line) => `${line}\n`)
           .join(''),
       ),
   };
-}
-
-/** A job that has stopped for another reason than a conflict may have had a write in flight. */
-function hasWrittenNothing(end: JobResult): boolean {
-  const { create, change, remove } = end.progress.counts;
-  const parents = [...(end.createdParents ?? []), ...(end.deletedParents ?? [])];
-  return (end.state === 'done' || hasStoppedOnConflict(end)) && create + change + remove + parents.length === 0;
 }
 
 function formatDeleted(
@@ -155,8 +146,8 @@ export function formatTransferItem(
   task: TransferOperationAndOperands,
   dryRun: boolean,
 ): string | null {
-  const { action, path, differences, reason, message, dataLength, kind } = item;
-  const name = escapeForDisplay(toAbsolutePath(getReportRoot(task, reason), path));
+  const { action, differences, reason, message, dataLength, kind } = item;
+  const name = escapeForDisplay(getResultPath(task, item));
   if (action === 'fail') return `failed   ${name}  ${formatReason(reason, message)}`;
   if (action === 'leave')
     return isListedSkip(item, task, dryRun) ? `skipped  ${name}  ${formatReason(reason, message)}` : null;
@@ -193,18 +184,6 @@ function isListedSkip({ reason }: JobNodeResult, task: TransferOperationAndOpera
 
 function listItemWarnings({ warnings = [] }: JobNodeResult): string[] {
   return warnings.filter((kind) => !isUncomparedKind(kind)).map((kind) => labelHazard(kind).text);
-}
-
-/**
- * Returns the base path for the relative paths in the report. The base is the target of a write, or the source of an
- * export. A diff has two roots, so its base is `/`.
- */
-function getReportRoot(task: TransferOperationAndOperands, reason: JobNodeResult['reason']): string {
-  if (task.verb === 'diff') return '/';
-  // A move has copied such a znode, and skips only the deletion of its source.
-  if (task.verb === 'move' && reason === 'aclHidden') return task.from.path;
-  if (task.verb === 'export') return task.from.path;
-  return task.verb === 'delete' ? task.at.path : task.to.path;
 }
 
 function formatReason(reason: string | null, message: string | null): string {

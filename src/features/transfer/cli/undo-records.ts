@@ -14,13 +14,22 @@ import {
 } from '#app/history/node/archive-records.ts';
 import { RECORD_VERSION, type RecordedStep, type UndoRecord } from '#app/history/node/recorded-job.ts';
 import { toConnectOptions } from '#app/connections/cli/access/access-options.ts';
+import type { OperationOutcome } from '#app/history/contract/history.ts';
+import { findCommonAncestor } from '#core/model/znode-path.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { replaceFileAtomically } from '#platform/files/replace-file.ts';
 import { createEntryName, pruneTrash } from '#platform/files/trash.ts';
 import { getArchiveFile, listRestoreSteps, mayLackTrailer } from './archive.ts';
+import type { JobResultTracker } from './job-results.ts';
 import type { TransferCommand } from './parsed-command.ts';
 
 const ID_BYTES = 4;
+
+export interface JobEnd {
+  readonly result: JobResult;
+  readonly exitCode: number;
+  readonly tracker: JobResultTracker;
+}
 
 export const readUndoId = async (jobFolder: string): Promise<string | undefined> =>
   toRecordId(await readJobRecordName(jobFolder));
@@ -39,7 +48,7 @@ export async function saveUndoRecord(
   home: string,
   jobFolder: string,
   command: TransferCommand,
-  end?: { readonly result: JobResult; readonly exitCode: number },
+  end?: JobEnd,
 ): Promise<string | undefined> {
   const { task } = command;
   const result = end?.result;
@@ -55,12 +64,9 @@ export async function saveUndoRecord(
     kind: task.verb,
     ensemble: connect,
     path,
+    createdParent: result?.createdParents?.length ? findCommonAncestor(result.createdParents) : undefined,
     state: isDone ? 'done' : 'unfinished',
-    outcome: end && {
-      counts: findCounts(command, end.result),
-      exitCode: end.exitCode,
-      isIncomplete: end.exitCode !== 0,
-    },
+    outcome: end && toOutcome(command, end),
     archive,
     bytes: stats?.size,
     modifiedMs: stats?.mtimeMs,
@@ -83,6 +89,17 @@ export async function saveUndoRecord(
 
   if (isDone) await pruneTrash(dirname(file), [file]);
   return toRecordId(file);
+}
+
+function toOutcome(command: TransferCommand, { result, exitCode, tracker }: JobEnd): OperationOutcome {
+  const isIncomplete = exitCode !== 0;
+  return {
+    counts: findCounts(command, result),
+    exitCode,
+    isIncomplete,
+    failures: isIncomplete ? tracker.failures.summarize() : undefined,
+    ...(tracker.hasWrittenNothing(result) && { hasWrittenNothing: true }),
+  };
 }
 
 /** Returns undefined if the counts may miss some of the archive's writes. */

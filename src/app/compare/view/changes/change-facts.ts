@@ -1,6 +1,7 @@
 /** Derives when a znode changed, and whether the user changed it, from its stats then and now. */
 
 import type { LoggedZnode, OwnWrite } from '#app/history/contract/evidence.ts';
+import { isWrittenZnode } from '#app/history/core/written-znode.ts';
 import type { TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
 import type { Stat } from '#core/model/stat.ts';
 
@@ -15,9 +16,10 @@ export function matchOwnWrites(before: Versions | null, now: Versions | null, wr
   const isSameZnode = before !== null && before.czxid === now?.czxid;
   const base = isSameZnode ? before : { version: 0, aversion: 0 };
 
-  function isBetween({ change, czxid, replacedVersion }: OwnWrite): boolean {
+  function isBetween(write: OwnWrite): boolean {
+    const { change, czxid, replacedVersion } = write;
     if (change === 'delete') return !isSameZnode && czxid === before?.czxid;
-    if (czxid !== now?.czxid) return false;
+    if (now === null || !isWrittenZnode(write, now.czxid)) return false;
     if (change === 'create') return !isSameZnode;
 
     const field = change === 'setAcl' ? 'aversion' : 'version';

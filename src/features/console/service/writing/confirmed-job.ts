@@ -1,5 +1,6 @@
 /** Runs a copy, a move or a recursive ACL change of the console: it shows the plan, asks, and then reports the job. */
 
+import { noteJobResults } from '#app/writes/service/journaled-job.ts';
 import { describeHazardWithAdvice } from '#core/model/hazard-refusal.ts';
 import { failsDryRun, limitsUndo, omitRepeatedWarnings, type HazardKind } from '#core/model/hazards.ts';
 import type { JobWarning } from '#core/model/job-warnings.ts';
@@ -263,7 +264,9 @@ async function prepareJob(call: CommandInvocation, job: ConfirmedJob, consent: C
 
   const createJob = await loadJobFactory(call, { ...options, accepts });
   const operation = { ...toConsoleWriteSession(session).origin, kind: 'transfer', ...describeJob(work) } as const;
-  return call.host.writer.prepareJob([operation], (before) => createJob(spec, false, deps, before));
+  return call.host.writer.prepareJob([operation], (before) =>
+    createJob(spec, false, { ...deps, onItems: noteJobResults(before, job.root, deps.onItems) }, before),
+  );
 }
 
 /** Returns the fields of the job's operation in the undo journal. */

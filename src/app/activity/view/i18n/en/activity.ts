@@ -51,6 +51,7 @@ export const activityMessages = {
   duration: 'Duration',
   file: 'File',
   changesOn: 'Changes on {name}',
+  failures: 'Failed or skipped',
   showChanges: 'Show changes',
   more: '{n} more',
   origin: 'Origin',

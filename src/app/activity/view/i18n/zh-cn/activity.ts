@@ -47,6 +47,7 @@ export const activityMessages: TranslationOf<typeof en.activityMessages> = {
   duration: '耗时',
   file: '文件',
   changesOn: '{name} 上的变更',
+  failures: '失败或跳过的节点',
   showChanges: '查看变更',
   more: '还有 {n} 项',
   origin: '来源',
