@@ -1,14 +1,18 @@
 /** Tests the history that the window, `zooscope sh` and the commands share, in the browser and on Apache's servers. */
 
-import { appendFileSync, mkdirSync } from 'node:fs';
+import { appendFileSync, globSync, mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
+import { matchOwnWrites } from '#app/compare/view/changes/change-facts.ts';
+import type { CommandParams } from '#app/shared/contract/contract.ts';
 import { Perms } from '#core/model/acl.ts';
+import { createFolder } from '../sim/review/command-line.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
+import { readTimeline } from '../support/timeline/read-timeline.ts';
 import { spawnCli } from './cli-process.ts';
 import { getActivityRows, getJobTab, openActivity } from './support/activity.ts';
 import type { WebAppProcess } from './support/app.ts';
@@ -151,6 +155,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'one histo
       .click();
     await page.locator('.activity-detail').getByText('free', { exact: true }).waitFor();
     expect(await page.locator('.activity-detail .znode').count()).toBe(1);
+    await page.locator('.activity-detail').getByRole('listitem').filter({ hasText: '/ro/locked/tok' }).waitFor();
     await captureScreenshotVariants(app, page, 'one-history.incomplete');
 
     await activity.getByRole('button', { name: 'Clear history…' }).click();
@@ -170,6 +175,115 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'one histo
     await grant(Perms.ALL);
     await page.getByRole('dialog').getByRole('button', { name: 'Undo 1 change' }).click();
     await expect.poll(() => readValue('/ro/locked')).toBe('old');
+    await page.close();
+  });
+
+  test('Activity lists a running and a killed command, and offers no undo for one that changed nothing', async () => {
+    const { page, app, address } = await open();
+    await suite.other.run("for i in range(40): zk.create('/slow/n%d' % i, makepath=True)");
+    for (const path of ['/kept', '/kept/a', '/half', '/half/a', '/half/b', '/half/b/c'])
+      await suite.other.create(path, '');
+    for (const path of ['/kept', '/half/b'])
+      await suite.other.setAcl(path, [{ perms: Perms.ALL & ~Perms.DELETE, scheme: 'world', id: 'anyone' }]);
+    await openActivity(page);
+    const detail = page.locator('.activity-detail');
+
+    const slow = spawnCli(app.home, ['delete', address, '/slow', '--recursive', '--yes', '--rate', '8']);
+    const readArchiveSizes = () => globSync(join(app.home, 'trash/*.part')).map((file) => statSync(file).size);
+    await expect.poll(() => readArchiveSizes()[0], { timeout: 60_000 }).toBeGreaterThan(0);
+    slow.child.kill('SIGSTOP');
+    const row = getActivityRows(page, 'Delete /slow');
+    await row.getByText('Running', { exact: true }).waitFor();
+    slow.child.kill('SIGKILL');
+    await row.getByRole('button', { name: 'Undo…' }).waitFor();
+    expect(await listChanges(app)).toMatchObject([{ kind: 'delete', state: 'unfinished' }]);
+
+    expect(await run(app, 'delete', address, '/kept', '--recursive', '--yes')).toMatchObject({ code: 1 });
+    await getActivityRows(page, 'Delete /kept')
+      .getByText(/^Incomplete/)
+      .click();
+    await detail.getByRole('listitem').filter({ hasText: '/kept/a' }).waitFor();
+    const undo = getActivityRows(page, 'Delete /kept').or(detail).getByRole('button', { name: 'Undo…' });
+    expect(await undo.count()).toBe(0);
+    await captureScreenshotVariants(app, page, 'one-history.nothing-written');
+
+    expect(await run(app, 'sh', address, '--yes', '-c', 'deleteall /half')).toMatchObject({ code: 1 });
+    await getActivityRows(page, 'Delete /half')
+      .getByText(/^Incomplete/)
+      .click();
+    await detail.getByRole('listitem').filter({ hasText: '/half/b/c' }).waitFor();
+    await page.close();
+  });
+
+  test('each znode that a command, the console or a job has written is labelled as the user’s', async () => {
+    const { page, app, api, connectionId, address } = await open();
+    for (const root of ['/src', '/src2', '/src3', '/same'])
+      for (const path of [root, `${root}/a`, `${root}/b`]) await suite.other.create(path, 'value');
+    await suite.other.set('/same/a', 'changed');
+    const runJob = async (kind: 'write' | 'move', source: string, path: string) => {
+      const from = { kind: 'live', connectionId, path: source } as const;
+      const work = {
+        kind,
+        from,
+        connectionId,
+        path,
+        policy: 'overwrite',
+        ephemerals: false,
+        acl: true,
+        removeExtra: false,
+        only: null,
+      };
+      const params = { connectionId, work, previewId: null, nodesPerSecondMax: null };
+      const { jobId } = await api.call('jobs.write', params as CommandParams<'jobs.write'>);
+      await expect
+        .poll(async () => (await api.call('jobs.list', {})).find((job) => job.jobId === jobId)?.state)
+        .toBe('done');
+    };
+
+    await run(app, 'import', createFolder(app.home, { a: 'value' }), address, '/new/import', '--parents');
+    await run(app, 'copy', address, '/src', address, '/by-copy');
+    await run(app, 'move', address, '/src2', address, '/by-move');
+    await run(app, 'sh', address, '--yes', '-c', 'cp -r /src /by-sh');
+    await runJob('write', '/src', '/by-job');
+    await runJob('move', '/src3', '/by-job-move');
+    await runJob('write', '/src', '/same');
+    await suite.other.delete('/by-move/b');
+    await suite.other.create('/by-move/b', 'value');
+
+    async function readLabels(path: string) {
+      const stat = (await api.call('node.stat', { connectionId, path }))!.stat;
+      await navigateToNode(page, path);
+      const newest = (await readTimeline(api, { connectionId, path })).rows[0];
+      const { own } = await api.call('history.listAuthors', { connectionId, path, sinceMs: 0 });
+      const before = path === '/same/a' ? { ...stat, version: stat.version - 1 } : null;
+      const writes = own.filter((write) => write.path === '');
+      return [
+        path,
+        newest !== undefined && 'isOwn' in newest && newest.isOwn,
+        matchOwnWrites(before, stat, writes).share,
+      ];
+    }
+    for (const path of [
+      '/new',
+      '/new/import/a',
+      '/by-copy/a',
+      '/by-move/a',
+      '/by-sh/a',
+      '/by-job/a',
+      '/by-job-move/a',
+      '/same/a',
+    ])
+      await expect.poll(() => readLabels(path)).toEqual([path, true, 'own']);
+    expect(await readLabels('/by-move/b')).toEqual(['/by-move/b', false, null]);
+
+    const listPaths = async (path: string) =>
+      (await api.call('history.list', { profileId: null, path, below: true, from: 0, count: 10 })).operations
+        .filter(({ job }) => job !== 'move')
+        .map((operation) => operation.path);
+    expect([await listPaths('/same/a'), await listPaths('/same/b')]).toEqual([['/same'], []]);
+    await navigateToNode(page, '/by-move/a');
+    await selectNodeTab(page, 'History');
+    await captureScreenshotVariants(app, page, 'one-history.created');
     await page.close();
   });
 

@@ -15,7 +15,7 @@ const describeReason = (reason: string | null): string =>
 </script>
 
 <template>
-  <DetailSection :title="t('activity.failures')">
+  <DetailSection :title="t('activity.failedZnodes')">
     <ul class="stack gap-2">
       <li v-for="({ path, reason }, at) in failures.first" :key="at">
         <NodeName :path="path" full class="selectable" />

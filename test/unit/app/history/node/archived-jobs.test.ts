@@ -1,6 +1,6 @@
 /** Tests the undo of archives and records that only earlier releases wrote. */
 
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createArchivedChanges } from '#app/history/node/archived-changes.ts';
@@ -52,4 +52,25 @@ test.each([
   const source = { ...ensemble.source(), identities: [{ scheme: 'digest', id: 'me:hash' }] };
   const { end } = await undoArchivedJob(home, id, source, { accepts });
   expect([end.progress.counts[action], ensemble.nodes.get('/t')?.acl.map(formatAcl)]).toEqual([1, acl]);
+});
+
+test('a job that was read before it had begun its archive is listed as soon as it has', async () => {
+  const home = createHome();
+  const archive = join(home, 'archive.jsonl');
+  const steps = [{ path: '/t', connectOptions: { connect: 'zk1:2181' } }];
+  const record = { version: 2, atMs: 0, kind: 'delete', ensemble: 'zk1:2181', path: '/t', archive, job: 'job', steps };
+  mkdirSync(join(home, 'undo'));
+  writeFileSync(
+    join(home, 'undo', '2027-01-01T000000Z-0123abcd.json'),
+    JSON.stringify({ ...record, state: 'unfinished' }),
+  );
+
+  const changes = createArchivedChanges(home);
+  const before = await changes.readRevision();
+  expect([await changes.list(), await changes.readRevision()]).toEqual([[], before]);
+
+  writeFileSync(`${archive}.part`, '{}\n');
+  const after = await changes.readRevision();
+  expect(after).not.toBe(before);
+  expect([await changes.list(), await changes.readRevision()]).toMatchObject([[{ state: 'kept' }], after]);
 });
