@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { h } from 'vue';
 import DeleteNodeDialog from '#app/explorer/view/dialogs/DeleteNodeDialog.vue';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import DeleteJobDialog from '#features/transfer/view/DeleteJobDialog.vue';
 import { click, isDisabled, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
@@ -75,4 +76,26 @@ describe.each([
 
     await expectResult([], 0);
   });
+});
+
+const LOCK = { lock: '/lock', who: 'worker' };
+
+test.each([
+  ['before the preview', LOCK, 'worker had already released lock. Nothing was deleted.'],
+  ['after the preview', LOCK, 'worker had already released lock. Nothing was deleted.'],
+  ['after the preview', undefined, '/lock/holder no longer existed. Nothing was deleted.'],
+  ['never', LOCK, 'Deleted /lock/holder'],
+])('if a znode disappears %s, with the lock %j, the notification is "%s"', async (when, breaks, text) => {
+  const { harness, connectionId, create, show } = await openWindow();
+  const path = '/lock/holder';
+  create('/lock', 'world:anyone:cdrwa');
+  if (when !== 'before the preview') create(path, 'world:anyone:cdrwa');
+  await show(() => h(DeleteNodeDialog, { connectionId, path, breaks }));
+
+  if (when !== 'before the preview') {
+    await waitForText('Delete 1 znode');
+    if (when === 'after the preview') harness.ensemble.nodes.delete(path);
+    await click('Delete 1 znode');
+  }
+  await waitFor(() => expect(useToastsStore().toasts.map((toast) => toast.text)).toEqual([text]));
 });

@@ -158,6 +158,14 @@ function countNodes(): void {
   void counting.load((signal) => jobs.previewDelete(request, jobId.value, signal));
 }
 
+/** Another client may have deleted everything since the preview. */
+function describeCompletion(deleted: number): string {
+  if (deleted === 0 && breaks !== undefined)
+    return t('node.delete.toastReleased', { name: formatZnodeLabel(name.value), who: escapeForDisplay(breaks.who) });
+  if (only !== undefined) return count('node.delete.toastMany', deleted, { path });
+  return t(deleted === 0 ? 'node.delete.toastGone' : 'node.delete.toast', { name: formatZnodeLabel(path) });
+}
+
 async function remove(): Promise<void> {
   const plan = preview.value;
   if (!canDelete.value || plan === null) return;
@@ -173,11 +181,7 @@ async function remove(): Promise<void> {
     const undoable = outcome.deleted > 0 && plan.noArchive !== true && plan.nodes > plan.ephemerals;
     const undo = undoable ? undoAction(connectionId, path) : undefined;
     if (outcome.left.length === 0 && !outcome.cancelled && !outcome.stopped) {
-      const message =
-        only === undefined
-          ? t('node.delete.toast', { name: formatZnodeLabel(path) })
-          : count('node.delete.toastMany', outcome.deleted, { path });
-      toasts.show(message, 'success', undo, connectionId);
+      toasts.show(describeCompletion(outcome.deleted), outcome.deleted > 0 ? 'success' : 'info', undo, connectionId);
       closeDeletedTabs();
       emit('close');
     } else if (only !== undefined && outcome.deleted > 0) {
@@ -210,6 +214,11 @@ function close(): void {
 }
 
 watch([withDescendants, noArchive], countNodes, { immediate: true });
+watch(previewFailure, (failed) => {
+  if (breaks === undefined || failed?.code !== 'NoNode') return;
+  toasts.show(describeCompletion(0), 'info', undefined, connectionId);
+  emit('close');
+});
 </script>
 
 <template>

@@ -387,5 +387,7 @@ export const nodeMessages = {
     stopped: 'The deletion ended early',
     toast: 'Deleted {name}',
     toastMany: 'Deleted {n} {n|znode|znodes} under {path}',
+    toastGone: '{name} no longer existed. Nothing was deleted.',
+    toastReleased: '{who} had already released {name}. Nothing was deleted.',
   },
 };

@@ -364,5 +364,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     stopped: '删除操作已提前终止',
     toast: '已删除 {name}',
     toastMany: '已删除 {path} 下的 {n} 个节点',
+    toastGone: '{name} 已不存在，未删除任何节点。',
+    toastReleased: '{who} 此前已释放 {name}，未删除任何节点。',
   },
 };
