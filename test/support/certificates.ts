@@ -28,6 +28,7 @@ const KEY_TYPES = {
   Ed25519: ['ED25519'],
   Ed448: ['ED448'],
   RSA: ['RSA'],
+  'RSA-1024': ['RSA', '-pkeyopt', 'rsa_keygen_bits:1024'],
   'RSA-PSS': ['RSA-PSS'],
 };
 export type CertificateKeyType = keyof typeof KEY_TYPES;

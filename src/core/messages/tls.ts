@@ -50,6 +50,9 @@ export const tlsMessages = defineMessages('tls', {
   selfSigned:
     "the server's certificate is self-signed. Verify its fingerprint, then accept the certificate or add it to the CA certificate file",
   invalidCertificate: "the server's certificate is not valid for this connection. Reissue the certificate",
+  weakKey:
+    'the certificate {subject} has a weak key ({algorithm}). Reissue it with an RSA key of at least 2048 bits, or an ECDSA key',
+  weakDigest: 'the certificate {subject} is signed with a weak digest ({algorithm}). Reissue it with SHA-256',
   untrustedCa: "the server's certificate was issued by {issuer}, which is not a trusted CA",
   incompleteChain:
     "the certificate {subject} was issued by {issuer}, which is not a trusted CA. The server did not send the issuer's certificate. If the issuer is an intermediate CA, add its certificate to the server's key store",

@@ -21,7 +21,15 @@ export interface CertificateSummary {
  * The reason why a certificate was rejected. `name` is a host name mismatch. `expired` and `notYetValid` may refer to
  * any certificate in the chain. `other` covers all remaining errors of the TLS library.
  */
-export type CertificateProblem = 'name' | 'expired' | 'notYetValid' | 'untrusted' | 'selfSigned' | 'other';
+export type CertificateProblem = 'name' | 'expired' | 'notYetValid' | 'untrusted' | 'selfSigned' | 'weak' | 'other';
+
+/** A key that is too short, or a signature whose digest is broken. */
+export interface CertificateWeakness {
+  readonly kind: 'weakKey' | 'weakDigest';
+  /** For example `RSA-1024` or `SHA-1`. */
+  readonly algorithm: string;
+  readonly subject: string;
+}
 
 export interface TlsHandshakeReport {
   /** The requested host name, even if the connection went through a tunnel. */
@@ -31,6 +39,8 @@ export interface TlsHandshakeReport {
   /** The server's certificate, followed by its issuers. */
   readonly chain: readonly CertificateSummary[];
   readonly problem: CertificateProblem | null;
+  /** Set if the problem is `weak`. */
+  readonly weakness?: CertificateWeakness | undefined;
   /** Whether the user has accepted this certificate for this server despite the problem. */
   readonly accepted: boolean;
 }

@@ -95,6 +95,7 @@ export type TlsErrorCode =
   | 'CertificateName'
   | 'CertificateExpired'
   | 'CertificateNotYetValid'
+  | 'CertificateWeak'
   | 'CertificateRefused'
   | 'ClientCertificateNeeded'
   | 'ClientCertificateRefused'

@@ -135,6 +135,21 @@ describeWithPrerequisites(['openssl'], 'the TLS client against OpenSSL’s serve
     expect(await sendRuok(port, defaultCa)).toMatch(/^TlsCiphers/);
   });
 
+  test.skipIf(USES_BORINGSSL).each<[string, CertificateKeyType, CertificateKeyType, string[]]>([
+    ['server has a weak key (RSA-1024)', 'RSA', 'RSA-1024', []],
+    ['CA has a weak key (RSA-1024)', 'RSA-1024', 'RSA', []],
+    ['server is signed with a weak digest (SHA-1)', 'RSA', 'RSA', ['-sha1']],
+    ['server is signed with a weak digest (SHA-1)', 'P-256', 'P-256', ['-sha1']],
+  ])('the failure says that the certificate %s, with a %s CA', async (reason, caKeyType, keyType, signature) => {
+    const ca = new TestCertificateAuthority('/CN=CA', undefined, caKeyType);
+    const certificate = ca.issue({ ...SERVER, keyType, signature });
+    const port = await startOpenSsl(certificate, '-cipher', 'DEFAULT:@SECLEVEL=0');
+    expect(await sendRuok(port, ca)).toContain(`CertificateWeak: the certificate ${reason}.`);
+
+    const { fingerprint256: fingerprint } = new X509Certificate(certificate.certificate);
+    expect(await sendRuok(port, ca, { accepted: [{ server: `127.0.0.1:${port}`, fingerprint }] })).toBe(REVERSED);
+  });
+
   const pss = (salt: string): string[] => ['-sigopt', 'rsa_padding_mode:pss', '-sigopt', `rsa_pss_saltlen:${salt}`];
 
   test('an RSA-PSS signature with the usual salt length is verified', async () => {

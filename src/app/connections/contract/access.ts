@@ -136,7 +136,10 @@ export const CertificateReportSchema = v.object({
       pem: v.string(),
     }),
   ),
-  problem: v.nullable(v.picklist(['name', 'expired', 'notYetValid', 'untrusted', 'selfSigned', 'other'])),
+  problem: v.nullable(v.picklist(['name', 'expired', 'notYetValid', 'untrusted', 'selfSigned', 'weak', 'other'])),
+  weakness: v.optional(
+    v.object({ kind: v.picklist(['weakKey', 'weakDigest']), algorithm: v.string(), subject: v.string() }),
+  ),
   accepted: v.boolean(),
 });
 

@@ -27,9 +27,12 @@ const problemCertificate = computed(() => {
   return report.chain.find(({ fromMs, untilMs }) => now < fromMs || now > untilMs) ?? serverCertificate.value;
 });
 const problemText = computed(() => {
-  if (report.problem === null) return null;
+  const { problem, weakness } = report;
+  if (problem === null) return null;
+  if (problem === 'weak') return weakness && t(`access.certificate.problem.${weakness.kind}`, weakness);
+
   const names = serverCertificate.value?.names.join(', ');
-  return t(`access.certificate.problem.${report.problem}`, {
+  return t(`access.certificate.problem.${problem}`, {
     host: report.host,
     names: names === undefined || names === '' ? t('access.certificate.nobody') : names,
     subject: problemCertificate.value?.subject ?? '',

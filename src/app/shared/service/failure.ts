@@ -112,6 +112,7 @@ const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, BuiltInAdvice>> = {
   CertificateName: advice('tls', 'hint.certificateName'),
   CertificateExpired: advice('tls', 'hint.certificateDates'),
   CertificateNotYetValid: advice('tls', 'hint.certificateDates'),
+  CertificateWeak: advice('tls', null),
   CertificateRefused: advice('tls', 'hint.serverTls'),
   ClientCertificateNeeded: advice('tls', 'hint.clientCertificate'),
   ClientCertificateRefused: advice('tls', 'hint.clientCertificate'),

@@ -6,8 +6,10 @@ import type { TLSSocket } from 'node:tls';
 import { formatAddress } from '#core/model/server-address.ts';
 import type { ServerAddress } from '#core/client/transport.ts';
 import type { CertificateSummary, CertificateProblem, TlsHandshakeReport } from '#core/model/certificate.ts';
+import { USES_BORINGSSL } from '../../runtime/crypto-library.ts';
 import { hasTrustedSigner } from './ca-certificates.ts';
 import type { TlsAccessSettings } from './tls-files.ts';
+import { findChainWeakness } from './weak-chain.ts';
 
 /** Limits the length of a chain, because no legitimate chain is longer. */
 const MAX_CHAIN_LENGTH = 20;
@@ -82,13 +84,18 @@ export function buildCertificateReport(
   chain: readonly X509Certificate[],
   { protocol, verdict, server, trusted, accepted, skipsHostCheck }: CertificateVerificationInput,
 ): TlsHandshakeReport {
-  const problem = findCertificateProblem(chain, skipsHostCheck ? null : server.host, verdict, trusted);
+  const found = findCertificateProblem(chain, skipsHostCheck ? null : server.host, verdict, trusted);
+  // Node has no code for a weak key or digest. Another CA file would not help, so a weakness precedes missing trust.
+  const isRefusedByLibrary = verdict !== null && (found === 'other' || !USES_BORINGSSL);
+  const weakness = isRefusedByLibrary ? findChainWeakness(chain, trusted) : undefined;
+  const problem = weakness === undefined ? found : 'weak';
   const fingerprint = chain[0]?.fingerprint256;
   return {
     host: server.host,
     protocol,
     chain: chain.map(describeCertificate),
     problem,
+    ...(weakness && { weakness: { ...weakness, subject: getDisplayName(weakness.subject) } }),
     accepted:
       problem !== null &&
       accepted.some((one) => matchesServer(one.server, server) && one.fingerprint.toUpperCase() === fingerprint),

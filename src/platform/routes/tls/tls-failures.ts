@@ -15,6 +15,7 @@ const ERROR_CODES_BY_PROBLEM: Readonly<Record<CertificateProblem, TlsErrorCode>>
   notYetValid: 'CertificateNotYetValid',
   untrusted: 'CertificateUntrusted',
   selfSigned: 'CertificateSelfSigned',
+  weak: 'CertificateWeak',
   other: 'CertificateRefused',
 };
 
@@ -149,7 +150,7 @@ export function createUnverifiableCertificateError(report: TlsHandshakeReport, a
 const formatDay = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
 
 function describeCertificateProblem(
-  { host, chain }: TlsHandshakeReport,
+  { host, chain, weakness }: TlsHandshakeReport,
   problem: CertificateProblem,
   nowMs: number,
   usesTrustFile: boolean,
@@ -177,8 +178,10 @@ function describeCertificateProblem(
       return tlsMessages.selfSigned();
     case 'untrusted':
       return describeUntrustedChain(chain, usesTrustFile);
+    case 'weak':
     case 'other':
-      return tlsMessages.invalidCertificate();
+      if (weakness === undefined) return tlsMessages.invalidCertificate();
+      return tlsMessages[weakness.kind]({ subject: weakness.subject, algorithm: weakness.algorithm });
   }
 }
 

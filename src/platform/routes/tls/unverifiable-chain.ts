@@ -27,8 +27,18 @@ function findUnsupportedKey({ raw }: X509Certificate): string | null {
   return findUnsupportedKeyType(listChildren(publicKey)[0]);
 }
 
-function findUnsupportedSignature({ raw }: X509Certificate): string | null {
-  const [type, parameters] = listChildren(listChildren(readDerElement(raw))[1]);
+/** Returns the object identifier of a certificate's signature, and its parameters. */
+export const listSignatureAlgorithmFields = ({ raw }: X509Certificate): readonly DerElement[] =>
+  listChildren(listChildren(readDerElement(raw))[1]);
+
+/** @param trusted The trusted CA certificates, in PEM. */
+export const listTrustedIssuers = (chain: readonly X509Certificate[], trusted: readonly string[]): X509Certificate[] =>
+  trusted
+    .map((pem) => new X509Certificate(pem))
+    .filter(({ subject }) => chain.some(({ issuer }) => issuer === subject));
+
+function findUnsupportedSignature(certificate: X509Certificate): string | null {
+  const [type, parameters] = listSignatureAlgorithmFields(certificate);
   if (SHA3_SIGNATURE.test(getDerOid(type))) return 'SHA-3';
   if (getDerOid(type) !== RSA_PSS) return null;
   const getField = (tag: number): DerElement | undefined =>
@@ -50,9 +60,7 @@ export function findUnverifiableAlgorithm(
   trusted: readonly string[],
 ): string | null {
   if (!USES_BORINGSSL) return null;
-  const issuers = trusted
-    .map((pem) => new X509Certificate(pem))
-    .filter(({ subject }) => chain.some(({ issuer }) => issuer === subject));
+  const issuers = listTrustedIssuers(chain, trusted);
   // If no trusted CA issued the chain, the real problem is missing trust and not an algorithm. Return null, so that the
   // normal "untrusted" error is reported.
   if (issuers.length === 0) return null;

@@ -39,6 +39,7 @@ const ADVICE_BY_FAILURE_CODE: Readonly<Partial<Record<FailureCode, string | null
   CertificateName: 'only the app can accept a certificate; use --connection NAME afterwards',
   CertificateExpired: null,
   CertificateNotYetValid: null,
+  CertificateWeak: null,
   CertificateRefused: 'use --ca FILE to specify the trusted CAs',
   ClientCertificateNeeded: 'use --cert FILE',
   ClientCertificateRefused: 'use --cert FILE to specify another certificate',

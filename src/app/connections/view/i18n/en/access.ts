@@ -109,6 +109,8 @@ export const accessMessages = {
       untrusted:
         'The certificate is not signed by a trusted CA. Select the CA’s certificate file in the “CA certificate” field.',
       selfSigned: 'The certificate is self-signed. If you trust it, select its file in the “CA certificate” field.',
+      weakKey: 'The certificate {subject} has a weak key ({algorithm}). Reissue it with at least 2048 bits.',
+      weakDigest: 'The certificate {subject} is signed with a weak digest ({algorithm}). Reissue it with SHA-256.',
       other: 'The certificate failed verification.',
     },
     signedBy: 'issued by {issuer}',

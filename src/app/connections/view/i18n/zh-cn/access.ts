@@ -103,6 +103,8 @@ export const accessMessages: TranslationOf<typeof en> = {
       notYetValid: '证书 {subject} 尚未生效，生效日期为 {from}。',
       untrusted: '该证书不是由受信任的 CA 签发的。请在“CA 证书”中选择签发机构的证书文件。',
       selfSigned: '该证书是自签名证书。如果确认可信，请在“CA 证书”中选择该证书文件。',
+      weakKey: '证书 {subject} 的密钥强度不足（{algorithm}）。请使用至少 2048 位的密钥重新签发。',
+      weakDigest: '证书 {subject} 的签名摘要算法强度不足（{algorithm}）。请使用 SHA-256 重新签发。',
       other: '证书未通过验证。',
     },
     signedBy: '由 {issuer} 签发',

@@ -102,6 +102,7 @@ export const errorMessages = {
   CertificateName: 'The server certificate does not match the host name',
   CertificateExpired: 'The server certificate has expired',
   CertificateNotYetValid: 'The server certificate is not yet valid',
+  CertificateWeak: 'The server certificate is too weak',
   CertificateRefused: 'The server certificate cannot be used',
   ClientCertificateNeeded: 'The server requires a client certificate',
   ClientCertificateRefused: 'The server rejected the client certificate',

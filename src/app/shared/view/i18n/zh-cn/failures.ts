@@ -105,6 +105,7 @@ export const errorMessages: TranslationOf<typeof enError> = {
   CertificateName: '服务器证书与主机名不匹配',
   CertificateExpired: '服务器证书已过期',
   CertificateNotYetValid: '服务器证书尚未生效',
+  CertificateWeak: '服务器证书强度不足',
   CertificateRefused: '服务器证书无法使用',
   ClientCertificateNeeded: '服务器要求提供客户端证书',
   ClientCertificateRefused: '服务器拒绝了客户端证书',

@@ -40,6 +40,8 @@ export const tls: BackendTranslations<typeof tlsMessages> = {
     caNotYetValid: 'CA 证书 {subject} 要到 {day} 才生效。请检查本机和服务器的时钟',
     selfSigned: '服务器使用的是自签名证书。请先核对指纹，再接受该证书或将证书加入 CA 证书文件',
     invalidCertificate: '服务器证书不能用于此连接。请重新签发证书',
+    weakKey: '证书 {subject} 的密钥强度不足（{algorithm}）。请使用至少 2048 位的 RSA 密钥或 ECDSA 密钥重新签发',
+    weakDigest: '证书 {subject} 的签名摘要算法强度不足（{algorithm}）。请使用 SHA-256 重新签发',
     untrustedCa: '服务器证书的签发者 {issuer} 不是受信任的 CA',
     incompleteChain:
       '证书 {subject} 的签发者 {issuer} 不是受信任的 CA，服务器也未发送签发者的证书。如果签发者是中间 CA，请将中间证书加入服务器的密钥库',
