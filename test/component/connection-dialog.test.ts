@@ -1,10 +1,10 @@
 /** Tests the names that the connection dialog accepts, and what a change of the environment does. */
 // @module-tag slow
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '#app/connections/contract/connections.ts';
 import { getQualifiedProfileName } from '#app/connections/contract/profile-name.ts';
-import { toProfileDraft } from '#app/connections/view/stores/profiles.ts';
+import { toProfileDraft, useProfilesStore } from '#app/connections/view/stores/profiles.ts';
 import { click, fill, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
@@ -55,4 +55,22 @@ test('an open connection that becomes production is read-only, and may keep a na
   await waitFor(async () =>
     expect(await harness.call('connections.list', {})).toMatchObject([{ environment: 'production', readOnly: true }]),
   );
+});
+
+test('the servers of a local ensemble cannot be changed, but its chroot can', async () => {
+  const { harness, edit } = await openApp();
+  const saved = await harness.call('profiles.save', createDraft({ name: 'local', connectString: '127.0.0.1:3181' }));
+  vi.spyOn(useProfilesStore(), 'byId').mockReturnValue({ ...saved, labId: 'ensemble' });
+  const readAddress = async () => (await harness.call('profiles.list', {})).at(-1)?.connectString;
+
+  await edit(toProfileDraft(saved));
+  await waitForText('The addresses of a local ensemble are fixed');
+  await fill('Connection string', '127.0.0.1:3182');
+  await click('Save');
+  await waitForText('The addresses of this local ensemble are fixed: 127.0.0.1:3181.');
+  expect(await readAddress()).toBe('127.0.0.1:3181');
+
+  await fill('Connection string', '127.0.0.1:3181/app');
+  await click('Save');
+  await waitFor(async () => expect(await readAddress()).toBe('127.0.0.1:3181/app'));
 });

@@ -3,16 +3,18 @@
 import { computed, type ComputedRef } from 'vue';
 import { validateConnectString } from './connect-string.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { createEmptyProfileDraft } from './stores/profiles.ts';
+import { createEmptyProfileDraft, useProfilesStore } from './stores/profiles.ts';
 import type { ProfileForm } from './profile-form.ts';
 
 export function useConnectStringHint(form: ProfileForm, isNew: () => boolean): ComputedRef<string> {
   const { t, count } = useText();
+  const profiles = useProfilesStore();
   return computed(() => {
     // For a new connection, the field is prefilled with a default address, so its placeholder text is not visible. Show
     // a hint for new connections instead.
     if (isNew() && form.connectString === createEmptyProfileDraft().connectString)
       return t('connection.connectStringHintNew');
+    if (profiles.byId(form.id ?? '')?.labId != null) return t('connection.connectStringHintLocal');
     const parsed = validateConnectString(form.connectString);
     if (!parsed.ok) return t('hint.checkConnectString');
     const servers = count('connection.servers', parsed.servers.length);

@@ -34,9 +34,12 @@ export const connectionMessages = {
   connectStringHintNew:
     'Enter host:port pairs, or paste or drop an application’s configuration to fill in the servers, TLS settings and passwords.',
   connectStringHintChroot: '{servers}, chroot {chroot}',
+  connectStringHintLocal: 'The addresses of a local ensemble are fixed. You can append a chroot, such as /app.',
   servers: '{n} {n|server|servers}',
   problem: {
     required: 'Enter at least one server.',
+    fixedServers:
+      'The addresses of this local ensemble are fixed: {servers}. To reach other servers, create a new connection.',
     tooLong: 'Enter at most {max} characters.',
     nameTaken: '“{name}” already exists. Enter another name, because scripts and links select a connection by it.',
     number: 'Enter an integer from {min} to {max}.',

@@ -35,9 +35,11 @@ export const connectionMessages: TranslationOf<typeof en> = {
   connectStringHint: '{servers}',
   connectStringHintNew: '输入 host:port 列表，或粘贴、拖入应用的配置文件以自动填写服务器、TLS 设置和密码。',
   connectStringHintChroot: '{servers}，chroot 为 {chroot}',
+  connectStringHintLocal: '本地集群的地址是固定的。可以在末尾添加 chroot，例如 /app。',
   servers: '{n} 台服务器',
   problem: {
     required: '请至少填写一台服务器。',
+    fixedServers: '此本地集群的地址固定为 {servers}。如需连接其他服务器，请新建连接。',
     tooLong: '最多 {max} 个字符。',
     nameTaken: '“{name}”已存在。脚本和链接通过名称选择连接，请换一个名称。',
     number: '请输入 {min} 到 {max} 之间的整数。',
