@@ -20,10 +20,10 @@ const hideLogin = (profile: ConnectionProfile): ConnectionProfile => ({
   keptSecrets: [],
   access: createPlainTcpAccessSettings(),
 });
-const hideRoute = ({ target: _target, ...state }: ConnectionState): ConnectionState => state;
+const hideAccess = ({ target: _target, identities: _identities, ...state }: ConnectionState): ConnectionState => state;
 
 const openSession = <Params>(params: Params, run: (params: Params) => Promise<ConnectionState>) =>
-  run(params).then(hideRoute, (error: unknown) => {
+  run(params).then(hideAccess, (error: unknown) => {
     const isMissing = error instanceof UsageError && error.code === 'SecretsMissing';
     throw isMissing ? new UsageError('ViewOnly', serviceMessages.viewerLacksPassword()) : error;
   });
@@ -34,7 +34,7 @@ const calls: ViewerAccess['calls'] = {
   'settings.get': true,
   'window.setClosedConnections': true,
   'profiles.list': async (params, run) => (await run(params)).map(hideLogin),
-  'connections.list': async (params, run) => (await run(params)).map(hideRoute),
+  'connections.list': async (params, run) => (await run(params)).map(hideAccess),
   'connections.open': openSession,
   // The owner cannot reach the viewers' session, so only they can replace one that has failed.
   'connections.reopen': openSession,
@@ -74,7 +74,7 @@ const calls: ViewerAccess['calls'] = {
 
 const events: ViewerAccess['events'] = {
   'profiles.changed': (profiles) => profiles.map(hideLogin),
-  'connections.changed': hideRoute,
+  'connections.changed': hideAccess,
   'connections.closed': true,
   'settings.changed': true,
   'subscriptions.polling': true,

@@ -576,6 +576,21 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     await pollUntilValueAvailable('the ephemeral to go', async () => (await other.ok('ls /own'))[0] === '[]');
   });
 
+  test('loses added credentials that the user has saved in the connection and then removed', async () => {
+    await other.ok('create /anns secret username_password:ann:pw:cdrwa');
+    const { ok, type, ids } = await open();
+    const { connectionId } = ids;
+    const login = { scheme: 'digest', user: 'ann', secret: 'pw' };
+    await app.call('connections.addAuth', { connectionId, ...login });
+    expect(await ok('get /anns')).toEqual(['secret']);
+
+    const state = (await app.call('connections.list', {})).find((each) => each.connectionId === connectionId);
+    const profile = (await app.call('profiles.list', {})).find(({ id }) => id === state?.profileId)!;
+    for (const auth of [[{ id: null, ...login }], []]) await app.call('profiles.save', { ...profile, auth });
+    await app.call('connections.reopen', { connectionId });
+    expect((await type('get /anns')).error).toContain('Insufficient permission');
+  });
+
   test('reproduces UI actions from the commands in the activity feed', async () => {
     const {
       ok,

@@ -4,7 +4,9 @@
  */
 
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { useCredentialsStore } from './stores/credentials.ts';
+import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
+
+const DIGEST_PREFIX = 'digest:';
 
 /**
  * Returns a function that gives the wrong-password hint for a connection. The hint is empty if the connection has no
@@ -12,9 +14,12 @@ import { useCredentialsStore } from './stores/credentials.ts';
  */
 export function useWrongPasswordHint(): (connectionId: string) => string {
   const { t } = useText();
-  const credentials = useCredentialsStore();
+  const connections = useConnectionsStore();
   return (connectionId) => {
-    const users = credentials.digestUsersOf(connectionId).join(t('common.list'));
+    const users = (connections.byId.get(connectionId)?.identities ?? [])
+      .filter((identity) => identity.startsWith(DIGEST_PREFIX))
+      .map((identity) => identity.slice(DIGEST_PREFIX.length))
+      .join(t('common.list'));
     return users === '' ? '' : t('node.denied.password', { users });
   };
 }

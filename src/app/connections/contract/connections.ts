@@ -171,6 +171,8 @@ export const ConnectionState = v.object({
   /** The server to which the session is connected, or was last connected. */
   server: v.nullable(v.string()),
   sessionId: Int64Schema,
+  /** The logins of the session, as `scheme:user`, which may differ from the saved ones. Absent for a file and a viewer. */
+  identities: v.optional(v.array(v.string())),
   sessionTimeoutMs: v.number(),
   lastZxid: Int64Schema,
   /** The cause of the current state. */

@@ -359,7 +359,7 @@ class Connections implements ConnectionsService {
       saved !== undefined &&
       haveSessionSettingsChanged(
         connection.binding.settings,
-        connection.added,
+        connection.logins,
         saved,
         await needs.secrets(saved).catch(missingAsNull),
       );

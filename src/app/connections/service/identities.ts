@@ -61,7 +61,7 @@ async function lookUpIdentities(
 
 async function listRivalLogins(
   { hash }: SessionIdentityLookupDeps,
-  { binding, addedToSession }: ActiveEnsembleConnection,
+  { binding, logins: { addedToSession } }: ActiveEnsembleConnection,
 ): Promise<RivalLogin[]> {
   const digests = [...binding.settings.credentials, ...addedToSession].filter(({ scheme }) => scheme === 'digest');
   if (digests.length < 2) return [];

@@ -16,7 +16,7 @@ import type { EnsembleModel } from '../../ensemble/service/ensemble-model.ts';
 import { forgetRefusedCommands, type RefusedCommands } from '../../ensemble/service/refused-commands.ts';
 import type { ServiceEventEmitFn } from '../../shared/service/context.ts';
 import type { PlatformAdapters, ConnectionRoute, RouteSettings } from '../../shared/service/ports.ts';
-import { isSameAuthUser, type AuthCredentials } from './profiles/credentials.ts';
+import type { AuthCredentials } from './profiles/credentials.ts';
 import { createThrottle, type Throttle } from '#core/tasks/throttle.ts';
 import { WatchEventValues } from './watches/event-values.ts';
 import { GapComparison } from './watches/gap-comparison.ts';
@@ -40,6 +40,7 @@ import { recordWatchEvent } from './watches/watch-feed.ts';
 import { TemporaryWritePermit } from './write-permit.ts';
 import type { EnsembleTarget } from '../contract/target.ts';
 import type { OperationOrigin } from '../../history/contract/history.ts';
+import { SessionLogins } from './session-logins.ts';
 import { haveSameIdentity, type SessionSettings } from './session-settings.ts';
 import { TargetBinding } from './target-binding.ts';
 import { haveCommonServer } from '#core/model/server-address.ts';
@@ -73,10 +74,7 @@ export class ActiveEnsembleConnection {
   readonly binding: TargetBinding;
   readonly scheduler: RequestScheduler;
   ensembleModel: EnsembleModel;
-  /** Credentials that were added at runtime and are not in the profile. They carry over to a new session. */
-  added: readonly AuthCredentials[] = [];
-  /** Everything that was added to the running session. A later password of the same user does not end a login. */
-  addedToSession: readonly AuthCredentials[] = [];
+  readonly logins = new SessionLogins(() => this.binding.settings);
   readonly refusedCommands: RefusedCommands = new Map();
   /** Whether a write permit is needed although the profile is writable, as for production after a restart. */
   isHeldReadOnly = false;
@@ -186,7 +184,7 @@ export class ActiveEnsembleConnection {
 
   /** The credentials of the profile, plus those that were added at runtime. */
   get credentials(): readonly AuthCredentials[] {
-    return [...this.binding.settings.credentials, ...this.added];
+    return [...this.binding.settings.credentials, ...this.logins.added];
   }
 
   get readOnly(): boolean {
@@ -223,6 +221,7 @@ export class ActiveEnsembleConnection {
       state: this.#renewal.running && client.state === 'expired' ? 'connecting' : client.state,
       server: client.server === null ? null : formatServer(client.server),
       sessionId: client.sessionId,
+      identities: this.logins.list(),
       sessionTimeoutMs: client.sessionTimeoutMs,
       lastZxid: client.lastZxid,
       ...toTextFields('reason', this.#reason),
@@ -262,6 +261,7 @@ export class ActiveEnsembleConnection {
   applyProfileChange(saved: ConnectionProfile): void {
     const { readOnly } = this.profile;
     this.binding.applyProfileChange(saved, this.#ensemble.matchesConnectString(saved.connectString));
+    if (!this.binding.isRetargeted) this.logins.onProfileSaved(saved);
     if (readOnly !== this.profile.readOnly) {
       this.isHeldReadOnly = false;
       this.writePermit.set(false);
@@ -271,17 +271,17 @@ export class ActiveEnsembleConnection {
 
   /** Records credentials that were added to the running session, so that the next session gets them too. */
   addCredentials(credentials: AuthCredentials): void {
-    this.added = [...this.added.filter((entry) => !isSameAuthUser(entry, credentials)), credentials];
-    this.addedToSession = [...this.addedToSession, credentials];
+    this.logins.add(credentials);
     this.notes.invalidatePermissions();
     this.subscriptions.onCredentialsAdded();
+    this.#stateThrottle.request();
   }
 
   /**
    * Replaces the current session with a new one.
    *
    * @param settings New settings for the same target, or undefined to keep the current ones. Credentials added at
-   *   runtime are retained unless the profile now has the same user.
+   *   runtime are retained unless the login has changed.
    * @param isRequested Whether the user has asked for the new session.
    * @throws UsageError UnknownConnection if the connection was closed in the meantime.
    */
@@ -289,15 +289,14 @@ export class ActiveEnsembleConnection {
     await this.#endSession();
     if (this.#closed) throw new UsageError('UnknownConnection', serviceMessages.connectionClosed({ id: this.id }));
 
-    if (settings && !haveSameIdentity(this.binding.settings, settings)) this.subscriptions.onIdentityChanged();
+    const next = settings ?? this.binding.settings;
+    const hasOtherLogin = this.logins.prepareNextSession(settings);
+    if (hasOtherLogin || !haveSameIdentity(this.binding.settings, next)) this.subscriptions.onIdentityChanged();
     if (settings !== undefined) this.binding.renew(settings);
 
-    const { credentials, route } = this.binding.settings;
     this.#route.close();
-    this.#route = this.#deps.openRoute(route, this.#onRouteFailure);
+    this.#route = this.#deps.openRoute(this.routeSettings, this.#onRouteFailure);
 
-    this.added = this.added.filter((entry) => !credentials.some((other) => isSameAuthUser(other, entry)));
-    this.addedToSession = this.added;
     this.#outdated = false;
     this.#needsUserAction = false;
     this.#chrootMissing = false;
@@ -376,6 +375,7 @@ export class ActiveEnsembleConnection {
       this.notes.invalidateServerInfo();
       this.#ensemble.onConnected();
       this.binding.onConnected(this.#client);
+      void this.logins.readDerivedNames(this.#client, () => this.#stateThrottle.request());
     } else {
       this.gapComparison.onDisconnected();
       // No other server knows a read-only server's session, so the client silently starts a new one.

@@ -6,23 +6,23 @@
 import type { ConnectionProfile } from '../contract/connections.ts';
 import { isSameAuthUser, type AuthCredentials } from './profiles/credentials.ts';
 import type { SessionSecrets } from './profiles/required-secrets.ts';
+import type { SessionLogins } from './session-logins.ts';
 import type { SessionSettings } from './session-settings.ts';
 
 /**
  * Whether a new session would use different settings or credentials than the open one.
  *
- * @param added The credentials that were added to the session after it was opened.
  * @param secrets The current secrets. If null, because some are missing, only the settings are compared.
  */
 export function haveSessionSettingsChanged(
   open: SessionSettings,
-  added: readonly AuthCredentials[],
+  { added, profileUsers }: SessionLogins,
   saved: ConnectionProfile,
   secrets: SessionSecrets | null,
 ): boolean {
   if (serializeSessionSettings(open.profile) !== serializeSessionSettings(saved)) return true;
   const users = [...open.profile.auth, ...added];
-  const isUserRemoved = open.profile.auth.some((entry) => !saved.auth.some((other) => isSameAuthUser(entry, other)));
+  const isUserRemoved = profileUsers.some((entry) => !saved.auth.some((other) => isSameAuthUser(entry, other)));
   if (isUserRemoved || saved.auth.some((entry) => !users.some((other) => isSameAuthUser(entry, other)))) return true;
   if (secrets === null) return false;
   const sessionCredentials = [...open.credentials, ...added];

@@ -14,7 +14,6 @@ import { useAppStore } from '../../shared/view/stores/app.ts';
 import { useCommandsStore } from '../../shared/view/stores/commands.ts';
 import { getConnectionHealth, useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useEnsembleStatusStore } from '../../ensemble/view/stores/status-store.ts';
-import { useProfilesStore } from '../../connections/view/stores/profiles.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import Spinner from '../../shared/view/components/base/Spinner.vue';
 import Tooltip from '../../shared/view/components/base/Tooltip.vue';
@@ -33,7 +32,6 @@ const copyText = useCopyToClipboard();
 const { time, duration, bytes, number } = useFormat();
 const app = useAppStore();
 const commands = useCommandsStore();
-const profiles = useProfilesStore();
 const healthStore = useEnsembleStatusStore();
 
 /** The health of the connection. It is unknown while the UI has no link to the backend. */
@@ -72,15 +70,7 @@ const sessionDetails = computed(() => {
     t('workbench.copySession'),
   ].join(' · ');
 });
-/** The user names that the connection is configured to authenticate with. */
-const identities = computed(() => {
-  const profile = profiles.ofConnection(connection);
-  const sasl = profile?.access.sasl;
-  return [
-    ...(sasl?.mechanism === 'DIGEST-MD5' ? [`sasl:${sasl.user}`] : []),
-    ...(profile?.auth ?? []).filter(({ user }) => user !== '').map(({ scheme, user }) => `${scheme}:${user}`),
-  ].join(' ');
-});
+const identities = computed(() => connection.identities?.join(t('common.list')) ?? '');
 
 async function copySessionId(): Promise<void> {
   await copyText(formatHexId(connection.sessionId));
@@ -114,7 +104,9 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
       <span v-if="connection.server && health === 'fine'" class="to">{{ t('workbench.toServer') }}</span>
       <span v-if="connection.server && health !== 'lost'" class="mono">{{ connection.server }}</span>
     </span>
-    <span v-if="identities" class="identity mono truncate" :title="t('workbench.identity')">{{ identities }}</span>
+    <span v-if="identities" class="identity mono truncate" :title="t('workbench.identity', { identities })">{{
+      identities
+    }}</span>
     <!-- The sentence would repeat the servers' roles, but it gives their time once they are outdated. -->
     <button
       v-if="ensemble?.oldSinceMs || hasHiddenFault"
@@ -231,7 +223,7 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
 
 .identity {
   flex: none;
-  max-width: 200px;
+  max-width: min(360px, 24vw);
 }
 
 .ensemble {

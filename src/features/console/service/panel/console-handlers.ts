@@ -109,7 +109,7 @@ export class ConsoleService {
   async #shareCredentials(panel: ConsolePanelState, signal: CancelSignal): Promise<void> {
     const added = this.#deps.connections
       .get(panel.connectionId)
-      .added.filter((each) => !panel.credentials.includes(each));
+      .logins.added.filter((each) => !panel.credentials.includes(each));
     if (added.length === 0) return;
     // If the session cannot be opened, ignore the error here. The console command that runs next reports it.
     const session = await panel.shell.state.session(signal).catch(() => null);
@@ -161,7 +161,7 @@ export class ConsoleService {
     const historyRead = shell.state.history.open(machine.histories, connection.profile.id).then((notice) => {
       if (notice !== null) this.#deps.notices.add('warning', 'StoredDocumentNewer', notice);
     });
-    const panel = { connectionId, shell, output, historyRead, running: null, credentials: connection.added };
+    const panel = { connectionId, shell, output, historyRead, running: null, credentials: connection.logins.added };
     this.#panels.set(consoleId, panel);
     caller.onGone(() => this.#closePanel(consoleId));
     return panel;

@@ -41,6 +41,7 @@ export async function openConsolePanelSession(
   }
   const connectString = requested.servers.map(formatAddress).join(',') + chroot;
   const { settings } = connection.binding;
+  const { revision } = connection.logins;
   const source = await createJobSessionProvider(
     { ...deps, openClient: (options) => openClient({ ...options, connectString }) },
     connection,
@@ -55,7 +56,8 @@ export async function openConsolePanelSession(
       if (!isVerified) await source.verify?.(client);
       isVerified = true;
     },
-    hasOutdatedLogin: () => !haveSameIdentity(settings, connection.binding.settings),
+    hasOutdatedLogin: () =>
+      revision !== connection.logins.revision || !haveSameIdentity(settings, connection.binding.settings),
     profileId: connection.profile.id,
     usesSasl: (connection.profile.access.sasl ?? connection.profile.access.kerberos) !== undefined,
     source: createProviderForExistingSession(client, source),

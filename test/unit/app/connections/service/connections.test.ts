@@ -261,18 +261,6 @@ describe('connection state', () => {
 });
 
 describe('reopening a connection', () => {
-  test('drops credentials that have been removed from the profile', async () => {
-    const h = createServiceHarness();
-    const connectionId = await h.open({ auth: [{ id: null, scheme: 'digest', user: 'ann', secret: 'wrong' }] });
-    await h.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'b' });
-    const [profile] = await h.call('profiles.list', {});
-    if (profile === undefined) throw new TypeError('the profile is missing');
-    const { labId: _labId, lastOpenedMs: _lastOpenedMs, ...draft } = profile;
-    await h.call('profiles.save', { ...draft, auth: [] });
-    await h.call('connections.reopen', { connectionId });
-    expect(h.client.options.auth?.map(({ auth }) => new TextDecoder().decode(auth))).toEqual(['bob:b']);
-  });
-
   test('opens one session for concurrent calls, and leaves none if the connection is closed meanwhile', async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();

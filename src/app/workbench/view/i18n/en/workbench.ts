@@ -183,7 +183,7 @@ export const workbenchMessages = {
   resize: { sidebar: 'Resize tree', panel: 'Resize panel', groups: 'Resize editor groups' },
   toServer: 'to',
   stopped: 'Stopped',
-  identity: 'Credentials for this connection',
+  identity: 'This session is authenticated as {identities}',
   sessionTimeout: 'Timeout {time}',
   elsewhere: {
     leftOpen: 'Another window keeps the session of “{name}” open, with its ephemeral znodes and any write period.',

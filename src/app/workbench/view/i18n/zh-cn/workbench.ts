@@ -180,7 +180,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   resize: { sidebar: '调整节点树宽度', panel: '调整面板高度', groups: '调整编辑器组宽度' },
   toServer: '到',
   stopped: '已停止',
-  identity: '此连接的认证身份',
+  identity: '此会话的认证身份：{identities}',
   sessionTimeout: '超时时间 {time}',
   elsewhere: {
     leftOpen: '其他窗口仍在使用“{name}”的会话，其临时节点和写入时段保持不变。',
