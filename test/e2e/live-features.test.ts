@@ -145,7 +145,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'live feat
     await page.getByText('worker-3 holds the lock').waitFor();
     expect(await dialog.innerText()).toContain(second.slice(-15));
     expect(await dialog.innerText()).not.toContain(third.slice(-15));
-    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    await dialog.getByRole('button', { name: /^Delete/ }).click();
+    await page.getByText('worker-2 had already released report. Nothing was deleted.').first().waitFor();
+    expect((await other.get(third)).data.toString('utf8')).toBe('worker-3');
     await other.run(
       "from kazoo.security import make_digest_acl\nzk.set_acls('/locks/report', [make_digest_acl('keeper', 'of-keys', all=True)])",
     );

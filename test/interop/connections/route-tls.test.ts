@@ -214,6 +214,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
       accessSecrets: { certificateFile: 'open sesame' },
     };
     const connectionId = await app.open(`localhost:${securePort}`, draft);
+    await expect.poll(() => app.call('connections.list', {})).toMatchObject([{ identities: ['x509:CN=alice'] }]);
     await expect(app.call('node.read', { connectionId, path: '/zookeeper' })).resolves.toBeDefined();
     const steps = await app.call('profiles.test', {
       testId: 't',

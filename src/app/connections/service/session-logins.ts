@@ -111,7 +111,8 @@ export class SessionLogins {
   /** Saving credentials that the session already has is no change, and neither is a password that it lacked. */
   #differsFrom(next: SessionSettings): boolean {
     const { credentials, profile } = this.#getSettings();
-    const [users, nextUsers] = [this.profileUsers, next.profile.auth];
+    const users = this.profileUsers;
+    const nextUsers = next.profile.auth;
     const hasSameUsers =
       users.every((user) => includesUser(nextUsers, user)) && nextUsers.every((user) => includesUser(users, user));
 

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { createPlainTcpAccessSettings } from '#app/connections/contract/access.ts';
 import type { ProfileDraft } from '#app/connections/contract/connections.ts';
+import { VIEWER_ACCESS } from '#hosts/web/viewer-access.ts';
 import { createServiceHarness } from '../../shared/service/service-harness.ts';
 
 const toLogin = (user: string, secret = 'pw') => ({ id: null, scheme: 'digest', user, secret });
@@ -81,4 +82,11 @@ test('added credentials that were saved and then removed need a new session, whi
   await edit({ auth: [] });
   expect(await readState()).toMatchObject({ outdated: true, identities: ['digest:ann'] });
   expect(await reconnect()).toEqual([]);
+});
+
+test('a viewer does not learn the identities', async () => {
+  const state = await (await open('ann')).readState();
+  const filter = VIEWER_ACCESS.events['connections.changed'];
+  expect(state.identities).toEqual(['digest:ann']);
+  expect(typeof filter === 'function' ? filter(state) : state).not.toHaveProperty('identities');
 });
