@@ -20,8 +20,8 @@ import { createHistoryLocks } from '#app/history/node/history-folders.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import { createControlCharEscapingPrinter, type Terminal } from '#app/shared/cli/terminal.ts';
 import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
-import { assertArchiveIsNew, getArchiveFile, summarizeArchive, type ArchiveSummary } from './archive.ts';
-import { abandonEarlierJob, addAutomaticArchive, restartJob, settleAutomaticArchive } from './automatic-archive.ts';
+import { assertArchiveIsNew, getArchiveFile } from './archive.ts';
+import { abandonEarlierJob, addAutomaticArchive, restartJob } from './automatic-archive.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
 import { DeletedZnodeList } from './deleted-znodes.ts';
 import { addFailureHints, describeUnprovedResult, formatConflictAdvice } from './failure-hints.ts';
@@ -54,7 +54,8 @@ import { guardCustomFormats } from './guard-custom-formats.ts';
 import { inferConfigFormats } from './infer-formats.ts';
 import { verifyResumedJob } from './verify-resumed.ts';
 import { JobResultTracker } from './job-results.ts';
-import { removeUndoRecord, saveUndoRecord, type JobEnd } from './undo-records.ts';
+import { settleArchive } from './settle-archive.ts';
+import { saveUndoRecord } from './undo-records.ts';
 import { bindEnsembles } from './bind-ensembles.ts';
 import { formatJsonError, type ErrorReporter } from '#app/shared/cli/report-error.ts';
 
@@ -417,15 +418,8 @@ async function executeJob(
     }
     progressDisplay.clear();
     await moveStart?.settle(ended);
-    return await reportJobEnd(sides, options, folder, {
-      ended,
-      interrupted,
-      count,
-      deleted,
-      tracker,
-      report,
-      warnings,
-    });
+    const endedJob = { ended, interrupted, count, deleted, tracker, report, warnings };
+    return await reportJobEnd(sides, options, folder, endedJob);
   } finally {
     interruption.stop();
     await lock?.release();
@@ -443,20 +437,6 @@ interface EndedJob {
   readonly warnings: JobWarningPrinter;
 }
 
-async function settleArchive(
-  { command }: RunOptions,
-  folder: TransferJobFolder | null,
-  end: JobEnd,
-): Promise<ArchiveSummary | null> {
-  if (folder === null) return null;
-  const { result } = end;
-  const archived = await settleAutomaticArchive(command, result);
-  const archive = archived && (await summarizeArchive(archived, result));
-  if (archived === null || archive === null) return removeUndoRecord(folder.home, folder.folder).then(() => null);
-  const undoId = await saveUndoRecord(folder.home, folder.folder, archived, end);
-  return { ...archive, ...(undoId !== undefined && { undoId }) };
-}
-
 function printDenials({ denials = [] }: JobResult, { stderr }: RunOptions): void {
   for (const { text } of denials) stderr(`zooscope: ${text}\n`);
 }
@@ -472,7 +452,7 @@ async function reportJobEnd(
 
   const exitCode = chooseExitCode(command, ended, interrupted, count);
   const end = { result: ended, exitCode: isRefusal(ended.failure) ? EXIT_USAGE : exitCode, tracker };
-  const archive = await settleArchive(options, folder, end);
+  const archive = await settleArchive(command, folder, end);
   if (isRefusal(ended.failure)) {
     printDenials(ended, options);
     throw ended.failure;
