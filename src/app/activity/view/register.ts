@@ -1,11 +1,9 @@
 /** Registers the Activity view, whose jobs open as tabs, and the Compare view. */
 
-import { FileClock, GitCompare, History, LoaderCircle } from '@lucide/vue';
+import { GitCompare, History, LoaderCircle } from '@lucide/vue';
 import { computed, defineAsyncComponent } from 'vue';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
-import { hasCommandTargetZnode } from '../../shared/view/base/app-commands.ts';
-import { registerNodeCommand } from '../../shared/view/base/commands.ts';
 import { registerView } from '../../shared/view/base/views.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityListStore } from './stores/activity-list.ts';
@@ -13,16 +11,9 @@ import { OPERATION_SUBJECT_PREFIX, useActivityStore } from '../../jobs/view/stor
 import { isJobActive, useJobsStore } from '../../jobs/view/stores/jobs.ts';
 import { formatOperationName } from '../../history/view/operation-text.ts';
 import { getJobKind } from '../../jobs/view/job-display.ts';
-import { getChangesPath, openChanges } from '../../compare/view/changes/open-changes.ts';
 import { formatReviewTitle } from '../../compare/view/review/review-text.ts';
 import { useReviewsStore } from '../../jobs/view/stores/reviews.ts';
 import { viewListBadgeProviders } from '../../workbench/view/extensions.ts';
-
-declare module '../../shared/view/base/commands.ts' {
-  interface FeatureNodeCommands {
-    changesSince: true;
-  }
-}
 
 const { t, count } = useText();
 const formatName = (path: string): string => formatZnodeLabel(getZnodeName(path) || '/');
@@ -73,26 +64,12 @@ registerView('compare', {
   each: {
     component: defineAsyncComponent(() => import('../../compare/view/CompareItemTab.vue')),
     title(_connectionId, subject) {
-      const changesPath = getChangesPath(subject);
-      if (changesPath !== null) return t('compare.changesTitle', { name: formatName(changesPath) });
-
       const review = useReviewsStore().bySubject.get(subject);
       return review === undefined ? t('view.compare.name') : formatReviewTitle(review.work, (path) => path);
     },
     connections: listComparedConnections,
     isTransient: true,
   },
-});
-
-registerNodeCommand('changesSince', {
-  title: 'compare.changesSince',
-  keywords: ['what changed', 'yesterday', 'history', 'diff', 'audit', '昨天', '历史', '差异', '审计'],
-  icon: FileClock,
-  menu: 'node:subtree',
-  order: 4,
-  live: true,
-  when: hasCommandTargetZnode,
-  run: ({ connectionId, path }) => openChanges(connectionId, path),
 });
 
 viewListBadgeProviders.add((connection) => {

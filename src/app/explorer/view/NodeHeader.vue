@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The header of the znode editor: the path as its title, the toolbar, and the status line in the default slot. */
-import { Ellipsis, Plus, RefreshCw, Save, ChevronDown } from '@lucide/vue';
+import { Ellipsis, Plus, RefreshCw, Save } from '@lucide/vue';
 import { computed, useTemplateRef, nextTick } from 'vue';
 import { isEphemeralStat } from '#core/model/stat.ts';
 import { formatZnodeLabel, formatZnodePath } from '#core/values/readable-names.ts';
@@ -18,7 +18,6 @@ import type { NodeSaveAction } from '../../znodes/view/node-save-action.ts';
 import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import { useNodeMenu } from './use-node-menu.ts';
 import { focusEditor } from '../../workbench/view/editor-focus.ts';
-import { SNAPSHOT_MENU_COMMANDS } from './node-menu-layout.ts';
 
 const { doc, access, saveAction } = defineProps<{
   doc: NodeEditorState;
@@ -60,8 +59,6 @@ const buttonActions = computed(() =>
     return { ...action, label: tryTranslate(`node.toolbar.${action.id}`) ?? action.label };
   }),
 );
-// A znode that has been deleted can still be restored.
-const getSnapshotMenu = () => buildToolbar(getTarget()).filter(({ id }) => SNAPSHOT_MENU_COMMANDS.includes(id));
 const buttons = useTemplateRef<HTMLElement>('buttons');
 
 /** A narrow group hides the buttons, so its menu has their actions too. */
@@ -115,12 +112,9 @@ async function save(): Promise<void> {
           :key="id === 'unwatchNode' ? 'watchNode' : id"
         >
           <IconButton v-if="id === 'createChild'" :icon="Plus" :label="label" :disabled="disabled" @click="run()" />
-          <Button v-else-if="!SNAPSHOT_MENU_COMMANDS.includes(id)" :icon="icon" :disabled="disabled" @click="run()">
+          <Button v-else :icon="icon" :disabled="disabled" @click="run()">
             {{ label }}
           </Button>
-          <DropdownMenu v-if="id === 'snapshotNode'" :items="getSnapshotMenu" align="end">
-            <IconButton size="small" :icon="ChevronDown" :label="t('node.toolbar.snapshots')" />
-          </DropdownMenu>
         </template>
       </div>
       <DropdownMenu :items="getMenu" align="end">

@@ -14,7 +14,7 @@ import OpenNearestAncestorButton from '../../tree/view/OpenNearestAncestorButton
 import AddCredentialsButton from '../../acl/view/AddCredentialsButton.vue';
 import { useSaslOffer } from '../../acl/view/use-sasl-offer.ts';
 import { useWrongPasswordHint } from '../../acl/view/use-wrong-password-hint.ts';
-import { ownLogsFinders } from '../../znodes/view/extensions.ts';
+import { openHistory } from '../../compare/view/changes/open-history.ts';
 import type { ZnodeTab } from './znode-tab.ts';
 import { isViewer } from '../../shared/view/base/viewer.ts';
 
@@ -29,14 +29,6 @@ const failure = computed(() => tab.doc.failure);
 const saslOffer = useSaslOffer(() =>
   failure.value?.code === 'NoAuth' ? { connectionId: connectionId.value, path: path.value } : null,
 );
-
-/** Asks for the logs only if their place is unknown. */
-async function recoverFromLogs(): Promise<void> {
-  const found = await Promise.all(
-    ownLogsFinders.items.map((find) => find(connectionId.value, path.value).catch(() => null)),
-  );
-  dialogs.open({ kind: 'openFile', file: null, ...found.find(Boolean) });
-}
 </script>
 
 <template>
@@ -55,8 +47,8 @@ async function recoverFromLogs(): Promise<void> {
     >
       {{ t('node.gone.create') }}
     </Button>
-    <Button v-if="!connections.byId.get(connectionId)?.source && !isViewer()" @click="recoverFromLogs">{{
-      t('file.recoverFromLogs')
+    <Button v-if="!connections.byId.get(connectionId)?.source && !isViewer()" @click="openHistory(connectionId, path)">{{
+      t('compare.showHistory')
     }}</Button>
     <Button @click="tab.refresh">{{ t('common.retry') }}</Button>
   </EmptyState>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The content of a znode's sub-tab, unless that is Data. Each znode has its own instance. */
+/** The content of a znode's sub-tab, unless that is Data or History. Each znode has its own instance. */
 import { computed, defineAsyncComponent } from 'vue';
 import AclTab from '../../acl/view/AclTab.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
@@ -9,7 +9,6 @@ import NodeReadPlaceholder from './NodeReadPlaceholder.vue';
 import type { ZnodeTab } from './znode-tab.ts';
 
 const NodeWatchTab = defineAsyncComponent(() => import('../../watches/view/NodeWatchTab.vue'));
-const ZnodeTimeline = defineAsyncComponent(() => import('./timeline/ZnodeTimeline.vue'));
 
 const { tab } = defineProps<{ tab: ZnodeTab }>();
 const { t } = useText();
@@ -41,6 +40,5 @@ const canListChildren = computed(() => tab.isLoading || (tab.doc.base !== null &
   />
   <EmptyState v-else-if="tab.activeTab === 'acl'" :title="t('file.noAclsTitle')" :text="t('file.noAclsText')" />
   <NodeWatchTab v-else-if="tab.activeTab === 'watch'" v-bind="znode" />
-  <ZnodeTimeline v-else-if="tab.activeTab === 'history'" :tab="tab" />
   <component :is="addedTab.component" v-else-if="addedTab" v-bind="znode" />
 </template>

@@ -4,7 +4,7 @@
  * only swaps its `ZnodeTab`. A child component that holds state of one znode therefore needs the tab's key.
  */
 import { PanelRight } from '@lucide/vue';
-import { computed, provide, ref, useTemplateRef, watch } from 'vue';
+import { computed, defineAsyncComponent, provide, ref, useTemplateRef, watch } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useInspectorPreferencesStore } from './stores/inspector-preferences.ts';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
@@ -27,6 +27,8 @@ import SaveConflictDialog from './dialogs/SaveConflictDialog.vue';
 import { useNodeCommands } from './use-node-commands.ts';
 import { useZnodeTabs } from './znode-tab.ts';
 import { focusEditor } from '#app/workbench/view/editor-focus.ts';
+
+const HistoryTab = defineAsyncComponent(() => import('./history/HistoryTab.vue'));
 
 const SUB_TAB_COMMANDS = [
   ['showDataTab', 'data'],
@@ -138,7 +140,8 @@ useCommandHandler(
             </KeepAlive>
             <NodeReadPlaceholder v-if="showsData && isUnreadable" :key="`unreadable ${tab.id}`" :tab="tab" />
             <KeepAlive v-for="{ id } in tabs" :key="id">
-              <NodeSubTab v-if="id === tab.id && !showsData" :tab="tab" />
+              <HistoryTab v-if="id === tab.id && tab.activeTab === 'history'" :tab="tab" />
+              <NodeSubTab v-else-if="id === tab.id && !showsData" :tab="tab" />
             </KeepAlive>
             <!-- These arrive late and differ in height, so nothing that they could move is below them. -->
             <NodeDeletedBanner

@@ -1,6 +1,6 @@
 /** Arranges the znode commands into a short menu with submenus. */
 
-export type NodeSubmenuName = 'copy' | 'transfer' | 'history' | 'access' | 'view';
+export type NodeSubmenuName = 'copy' | 'transfer' | 'access' | 'view';
 
 export interface NodeMenuLayout<Id extends string> {
   /** The commands that the menu shows directly. */
@@ -8,15 +8,11 @@ export interface NodeMenuLayout<Id extends string> {
   readonly submenus: readonly { readonly name: NodeSubmenuName; readonly ids: readonly Id[] }[];
 }
 
-/** In the toolbar, these are in a menu beside the Snapshot button. */
-export const SNAPSHOT_MENU_COMMANDS: readonly string[] = ['restoreSnapshot', 'showSnapshots'];
-
 /** The commands that also have a toolbar button, in toolbar order. A command that is not registered is omitted. */
 export const NODE_TOOLBAR_COMMANDS: readonly string[] = [
   'watchNode',
   'unwatchNode',
   'snapshotNode',
-  ...SNAPSHOT_MENU_COMMANDS,
   'createChild',
 ];
 
@@ -27,7 +23,8 @@ export const CLIPBOARD_COMMANDS: readonly string[] = ['cutNodes', 'copyNodes', '
 const MAIN_COMMANDS = [
   'createChild',
   'searchBelow',
-  'changesSince',
+  'nodeHistory',
+  'snapshotNode',
   'watchNode',
   'exportNode',
   'renameNode',
@@ -39,7 +36,6 @@ export const EDIT_COMMANDS: readonly string[] = ['renameNode', 'deleteNode'];
 const SUBMENUS: readonly { readonly name: NodeSubmenuName; readonly ids: readonly string[] }[] = [
   { name: 'copy', ids: ['copyPath', 'copyName'] },
   { name: 'transfer', ids: ['importNode', 'duplicateNodes', 'copyNode', 'moveNode', 'compareNode'] },
-  { name: 'history', ids: ['snapshotNode', 'restoreSnapshot', 'showSnapshots', 'keepHistory', 'subtreeHistory'] },
   { name: 'access', ids: ['reportAccess', 'setAclBelow', 'editQuota'] },
   { name: 'view', ids: ['refreshBranch', 'readNewest', 'asConfiguration', 'spaceBelow'] },
 ];

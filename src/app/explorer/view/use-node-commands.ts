@@ -9,7 +9,7 @@ import { getCommandDefinition, type NodeCommandId } from '../../shared/view/base
 import { getCommandLabelKey } from '../../shared/view/i18n/command-name.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAclStore } from '../../acl/view/stores/acl.ts';
-import { useActivityStore } from '../../jobs/view/stores/activity.ts';
+import { openHistory } from '../../compare/view/changes/open-history.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import { useNodeStore } from '../../znodes/view/stores/node.ts';
@@ -37,7 +37,6 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
   const connections = useConnectionsStore();
   const dialogs = useDialogsStore();
   const startWatch = useStartWatch();
-  const activity = useActivityStore();
   const toasts = useToastsStore();
   const trees = useTreeStore();
   const workbench = useWorkbenchStore();
@@ -77,7 +76,7 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
       workbench.openNode(connectionId, path, true);
       acls.showSubtreeEditor(connectionId, path);
     },
-    subtreeHistory: ({ path }) => activity.showHistory(path),
+    nodeHistory: ({ connectionId, path }) => openHistory(connectionId, path),
     copyPath: ({ path }) => void copy(path),
     copyName: ({ path }) => void copy(getZnodeName(path)),
     collapseAll: ({ connectionId }) => trees.of(connectionId).collapseAll(),

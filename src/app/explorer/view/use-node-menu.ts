@@ -1,6 +1,6 @@
 /** Builds the menus of a znode: the context menu in the tree, and the menu in the header of the znode editor. */
 
-import { ArrowLeftRight, ArrowUp, Copy, EyeOff, History, Link, ScanSearch, ShieldCheck, Star } from '@lucide/vue';
+import { ArrowLeftRight, ArrowUp, Copy, EyeOff, Link, ScanSearch, ShieldCheck, Star } from '@lucide/vue';
 import { getParentPath } from '#core/model/znode-path.ts';
 import {
   canRunCommand,
@@ -24,7 +24,7 @@ import { getNodeCommandMenuLabel, useNodeCommands } from './use-node-commands.ts
 import { usePasteStore } from '../../tree/view/stores/paste.ts';
 import { isViewer } from '../../shared/view/base/viewer.ts';
 
-const SUBMENU_ICONS = { copy: Copy, transfer: ArrowLeftRight, history: History, access: ShieldCheck, view: ScanSearch };
+const SUBMENU_ICONS = { copy: Copy, transfer: ArrowLeftRight, access: ShieldCheck, view: ScanSearch };
 
 /** The header has its own buttons and its own Refresh, and a duplicate is named in the tree. */
 const isOutsideHeaderMenu = (id: string): boolean =>

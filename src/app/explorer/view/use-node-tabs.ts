@@ -2,6 +2,8 @@
 
 import { computed, ref, shallowRef, watch, type Ref } from 'vue';
 import type { ValueMatch } from '#core/values/value-match.ts';
+import { historyRequest, type HistoryMode } from '../../compare/view/changes/open-history.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAclStore } from '../../acl/view/stores/acl.ts';
@@ -37,10 +39,8 @@ function useAvailableTabs(connectionId: string, path: string, doc: Readonly<Ref<
     },
     { value: 'acl', label: t('node.tabs.acl') },
     // A znode in a file never changes, so it has no watchers and no history.
-    ...(isLive.value ? (['watch', 'history'] as const) : []).map((value) => ({
-      value,
-      label: t(`node.tabs.${value}`),
-    })),
+    ...(isLive.value ? [{ value: 'watch', label: t('node.tabs.watch') }] : []),
+    ...(isLive.value || isViewer() ? [{ value: 'history', label: t('node.tabs.history') }] : []),
     ...addedTabs.value.map(({ id, label }) => ({ value: id, label: t(label) })),
   ]);
   return { tabs, addedTabs };
@@ -58,6 +58,22 @@ function keepChildrenModeSaved(connectionId: string, path: string, getMode: () =
     },
     { immediate: true },
   );
+}
+
+/** Returns the mode of the History tab, which is null until a request or the tab itself has chosen one. */
+function useHistoryRequests(connectionId: string, path: string, selectedTab: Ref<NodeViewTab | null>) {
+  const mode = ref<HistoryMode | null>(null);
+  watch(
+    historyRequest,
+    (request) => {
+      if (request?.connectionId !== connectionId || request.path !== path) return;
+      selectedTab.value = 'history';
+      mode.value = request.mode ?? mode.value;
+      historyRequest.value = null;
+    },
+    { immediate: true },
+  );
+  return { historyMode: mode, selectHistoryMode: (next: HistoryMode) => void (mode.value = next) };
 }
 
 export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Ref<NodeEditorState>>) {
@@ -80,6 +96,7 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
   );
   const findEditedMode = () => childrenModeExtensions.items.find(({ hasEdits }) => hasEdits(connectionId, path))?.id;
   const selectedMode = ref<string>(findEditedMode() ?? savedMode ?? workspace?.childrenMode ?? 'list');
+  const history = useHistoryRequests(connectionId, path, selectedTab);
   const requestedMatch = shallowRef<ValueMatch | null>(null);
 
   function selectTab(tab: NodeViewTab): void {
@@ -133,6 +150,7 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
     childrenMode: selectedMode,
     selectChildrenMode,
     showEdits,
+    ...history,
     requestedMatch,
     endMatchRequest: () => void (requestedMatch.value = null),
   };

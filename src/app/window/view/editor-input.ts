@@ -8,6 +8,7 @@ export type HeldInput = string | KeyboardEvent;
 
 const VALUE_EDITOR = '.node-view :is([role=textbox], textarea.plain)';
 const TARGETS = [
+  '.node-view [data-main-field] input',
   VALUE_EDITOR,
   '.node-view .content .row-list',
   '.node-view [role=tabpanel]',

@@ -45,18 +45,18 @@ export const znodeViewBannerSlot = defineSlot<NodeProps & { mzxid: bigint | unde
 /** Holds the sections that features add to the Watch tab, below its controls. */
 export const znodeWatchTabSlot = defineLazySlot<NodeProps>();
 
-/** Holds the sections that features add to the History tab, above the timeline. */
-export const znodeHistorySlot = defineSlot<NodeProps>();
+/** The buttons that features add to the History tab, which record the past of a subtree. */
+export const historyButtonExtensions = defineExtensionPoint<{
+  readonly label: MessageKey;
+  readonly icon: Component;
+  readonly run: (node: NodeProps) => void;
+}>();
 
 /** Holds the button that asks for the key of an encrypted backup, which the History tab cannot search without it. */
 export const unlockBackupSlot = defineSlot<{ archive: string; onUnlocked: () => void }>();
 
 /** Opens the view in which the user sets up a backup, which the History tab offers if it has gaps. */
 export const backupViewOpeners = defineExtensionPoint<(connectionId: string) => void>();
-
-/** Each returns a data directory of the connection's own servers and the znode's path in it, or null if it knows none. */
-export const ownLogsFinders =
-  defineExtensionPoint<(connectionId: string, path: string) => Promise<{ file: string; path: string } | null>>();
 
 /** The links that lead from an ephemeral znode to the session that owns it. */
 export const ephemeralOwnerLinkExtensions = defineExtensionPoint<{

@@ -2,14 +2,13 @@
 
 import { DatabaseBackup } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
-import { registerCommand, registerNodeCommand } from '#app/shared/view/base/commands.ts';
+import { registerCommand } from '#app/shared/view/base/commands.ts';
 import { appStartHooks } from '#app/shared/view/base/start-hooks.ts';
 import { registerView } from '#app/shared/view/base/views.ts';
 import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 import { registerDialog, useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
-import { backupViewOpeners, unlockBackupSlot } from '#app/znodes/view/extensions.ts';
+import { backupViewOpeners, historyButtonExtensions, unlockBackupSlot } from '#app/znodes/view/extensions.ts';
 import { useBackupStore } from './store.ts';
 import { registerMessages } from '#app/shared/view/i18n/messages.ts';
 import { backupMessages } from './i18n/en/backup.ts';
@@ -32,9 +31,6 @@ declare module '#app/shared/view/base/views.ts' {
 declare module '#app/shared/view/base/commands.ts' {
   interface FeatureCommands {
     openBackupArchive: true;
-  }
-  interface FeatureNodeCommands {
-    keepHistory: true;
   }
 }
 
@@ -73,14 +69,9 @@ registerDialog(
   'keepHistory',
   defineAsyncComponent(() => import('./KeepHistoryDialog.vue')),
 );
-registerNodeCommand('keepHistory', {
-  title: 'backup.command.keepHistory',
-  keywords: ['backup', 'audit', 'record', '备份', '审计', '记录'],
+historyButtonExtensions.add({
+  label: 'backup.command.keepHistory',
   icon: DatabaseBackup,
-  menu: 'node:subtree',
-  order: 8,
-  live: true,
-  when: hasCommandTargetZnode,
   run: ({ connectionId, path }) => useDialogsStore().open({ kind: 'keepHistory', connectionId, path }),
 });
 

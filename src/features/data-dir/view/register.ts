@@ -4,8 +4,7 @@ import { Clock } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { bindComponentProps } from '#app/shared/view/base/bound-component.ts';
 import { isDataDirConnection, registerView } from '#app/shared/view/base/views.ts';
-import { getBackend } from '#app/shared/view/stores/backend.ts';
-import { ownLogsFinders, znodeViewTabExtensions } from '#app/znodes/view/extensions.ts';
+import { znodeViewTabExtensions } from '#app/znodes/view/extensions.ts';
 import { treeDecorators } from '#app/tree/view/decorations.ts';
 import { connectionHomePageProviders, offlineSourceBarSlot } from '#app/workbench/view/extensions.ts';
 import { fileOpenedListeners } from '#app/sources/view/stores/source-events.ts';
@@ -35,7 +34,6 @@ znodeViewTabExtensions.add({
   when: ({ source }) => source?.dataDir !== undefined,
   isPreferred: true,
 });
-ownLogsFinders.add((connectionId, path) => getBackend().call('dataDir.findOwnLogs', { connectionId, path }));
 treeDecorators.add(useChangedInLiveEnsembleBadges);
 
 fileOpenedListeners.add(({ connectionId, source }, from) => {

@@ -5,7 +5,7 @@
  */
 import { Download, Ellipsis, Replace, Trash2 } from '@lucide/vue';
 import { computed, onActivated, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { openChanges } from '#app/compare/view/changes/open-changes.ts';
+import { openHistory } from '#app/compare/view/changes/open-history.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { HistoryOperation } from '#app/history/contract/history.ts';
 import type { SearchHit } from '../contract.ts';
@@ -332,8 +332,8 @@ watch(
           <FindingRow
             severity="info"
             :title="t('search.missesChanges')"
-            :repair="t('compare.changesSince')"
-            @repair="openChanges(connectionId, searchedRoot)"
+            :repair="t('compare.showHistory')"
+            @repair="openHistory(connectionId, searchedRoot, 'changes')"
           />
         </ul>
         <ul v-if="rawFormatNames">

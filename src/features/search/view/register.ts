@@ -2,10 +2,12 @@
 
 import { ChartPie, Search } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { liveChangesSlot } from '#app/compare/view/changes/open-changes.ts';
+import { liveChangesSlot, subtreeMeasurers } from '#app/compare/view/changes/open-changes.ts';
 import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
 import { registerNodeCommand } from '#app/shared/view/base/commands.ts';
+import { randomId } from '#app/shared/view/base/random-id.ts';
 import { registerView } from '#app/shared/view/base/views.ts';
+import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { nodeNameSearchProviders, statusBarWarningProviders } from '#app/workbench/view/extensions.ts';
 import { pathSuggestionProviders } from '#app/tree/view/stores/path-completion.ts';
 import { usePathListsStore } from '#app/tree/view/stores/path-lists.ts';
@@ -107,6 +109,11 @@ liveChangesSlot.add(
   defineAsyncComponent(() => import('./LiveChanges.vue')),
   { isForAll: true },
 );
+
+subtreeMeasurers.add(async (connectionId, path, signal) => {
+  const scan = { connectionId, path, scanId: randomId(), nodesPerSecondMax: null, sample: false };
+  return (await getBackend().call('search.measure', scan, { signal })).total.bytes;
+});
 
 nodeNameSearchProviders.addForAll({
   label: 'search.wholeTree',

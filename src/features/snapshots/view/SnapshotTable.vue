@@ -22,12 +22,7 @@ import type { SubtreeSnapshot } from '../contract.ts';
 import { formatSnapshotLabel } from './snapshot-jobs.ts';
 import { useSnapshotActions } from './use-snapshot-actions.ts';
 
-const { connectionId, path = undefined } = defineProps<{
-  connectionId: string;
-  snapshots: readonly SubtreeSnapshot[];
-  /** The znode that Restore and Compare act on. By default, that is the root of each snapshot. */
-  path?: string | undefined;
-}>();
+const { connectionId } = defineProps<{ connectionId: string; snapshots: readonly SubtreeSnapshot[] }>();
 const { t, count } = useText();
 const { bytes, number, dateTime } = useFormat();
 const actions = useSnapshotActions();
@@ -94,7 +89,7 @@ function buildMenu(snapshot: SubtreeSnapshot): MenuItem[] {
   });
   const reading = [
     item('browse', () => actions.browse(snapshot)),
-    { ...item('compare', () => actions.compare(snapshot, connectionId, path)), disabled: !isLive.value },
+    { ...item('compare', () => actions.compare(snapshot, connectionId)), disabled: !isLive.value },
     item('rehearse', () => actions.offerLocalEnsemble(snapshot)),
     item('save', () => actions.save(snapshot)),
   ];
@@ -125,7 +120,7 @@ function confirmDelete(snapshot: SubtreeSnapshot): void {
       <span class="name">
         <span v-if="row.name" class="text-strong">{{ row.name }}</span>
         <span class="mono">{{ formatZnodePath(row.path) }}</span>
-        <span v-if="path === undefined" class="text-note" :title="formatTarget(row.target)">{{
+        <span class="text-note" :title="formatTarget(row.target)">{{
           translateDefaultLocalName(row.connectionName)
         }}</span>
       </span>
@@ -137,7 +132,7 @@ function confirmDelete(snapshot: SubtreeSnapshot): void {
     >
     <template #actions="{ row }">
       <span class="hstack gap-1" @click.stop>
-        <Button v-if="row.content" size="small" :disabled="!isLive" @click="actions.restore(row, connectionId, path)">{{
+        <Button v-if="row.content" size="small" :disabled="!isLive" @click="actions.restore(row, connectionId)">{{
           t('snapshots.actions.restore')
         }}</Button>
         <Button v-else-if="isRunning(row)" size="small" @click="actions.remove(row)">{{ t('common.cancel') }}</Button>

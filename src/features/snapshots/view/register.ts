@@ -1,13 +1,13 @@
 /** Adds subtree snapshots to the UI. */
 
-import { Camera, RotateCcw, History } from '@lucide/vue';
+import { Camera } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { storedSideProviders } from '#app/compare/view/extensions.ts';
 import { reviewNoticeSlot, reviewSourceSlot, type ReviewSlotProps } from '#app/compare/view/review/extensions.ts';
 import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
-import { registerNodeCommand } from '#app/shared/view/base/commands.ts';
+import { registerNodeCommand, type ZnodeCommandTarget } from '#app/shared/view/base/commands.ts';
 import { registerDialog } from '#app/shared/view/stores/dialogs.ts';
-import { znodeHistorySlot } from '#app/znodes/view/extensions.ts';
+import { historyButtonExtensions } from '#app/znodes/view/extensions.ts';
 import { backupSectionSlot } from '../../backup/view/extensions.ts';
 import { useActivityStore } from '#app/jobs/view/stores/activity.ts';
 import { writeGuards, type WriteScope } from '#app/shared/view/stores/write-guards.ts';
@@ -27,8 +27,6 @@ registerMessages('snapshots', snapshotsMessages);
 declare module '#app/shared/view/base/commands.ts' {
   interface FeatureNodeCommands {
     snapshotNode: true;
-    restoreSnapshot: true;
-    showSnapshots: true;
   }
 }
 
@@ -65,7 +63,6 @@ writeGuards.add((connectionId, scope, signal) => {
   );
 });
 storedSideProviders.add(async (connectionId, path) => (await loadActions()).listSides(connectionId, path));
-znodeHistorySlot.add(defineAsyncComponent(() => import('./ZnodeSnapshots.vue')));
 backupSectionSlot.add(defineAsyncComponent(() => import('./AllSnapshots.vue')));
 reviewSourceSlot.add(
   defineAsyncComponent(() => import('./SnapshotPicker.vue')),
@@ -76,6 +73,10 @@ reviewNoticeSlot.add(
   { when },
 );
 
+const takeSnapshot = ({ connectionId, path }: ZnodeCommandTarget): void =>
+  void loadActions().then(({ take }) => take(connectionId, path));
+
+historyButtonExtensions.add({ label: 'snapshots.command.snapshotNode', icon: Camera, run: takeSnapshot }, -1);
 registerNodeCommand('snapshotNode', {
   title: 'snapshots.command.snapshotNode',
   keywords: ['checkpoint', 'export', '检查点', '导出'],
@@ -84,32 +85,11 @@ registerNodeCommand('snapshotNode', {
   order: 5,
   live: true,
   when: hasCommandTargetZnode,
-  run: ({ connectionId, path }) => void loadActions().then(({ take }) => take(connectionId, path)),
+  run: takeSnapshot,
   getProgress({ connectionId, path }) {
     const [running] = findRunningSnapshots(connectionId, { znodes: [path] });
     return (
       running && { label: describeProgress(running), run: () => useActivityStore().showJob(running.job?.jobId ?? null) }
     );
   },
-});
-
-registerNodeCommand('restoreSnapshot', {
-  title: 'snapshots.command.restoreSnapshot',
-  keywords: ['revert', '还原'],
-  icon: RotateCcw,
-  menu: 'node:subtree',
-  order: 6,
-  live: true,
-  when: hasCommandTargetZnode,
-  run: ({ connectionId, path }) => void loadActions().then(({ restoreNewest }) => restoreNewest(connectionId, path)),
-});
-registerNodeCommand('showSnapshots', {
-  title: 'snapshots.command.showSnapshots',
-  keywords: ['list', '列表'],
-  icon: History,
-  menu: 'node:subtree',
-  order: 7,
-  live: true,
-  when: hasCommandTargetZnode,
-  run: ({ connectionId, path }) => void loadActions().then(({ showList }) => showList(connectionId, path)),
 });

@@ -36,8 +36,6 @@ export const useSnapshotsStore = defineStore('snapshots', () => {
   return {
     all,
     failure,
-    /** The znode whose snapshots the user has asked to see. */
-    unfoldedPath: shallowRef<string | null>(null),
     reload,
     listOwnIds,
     take: (connectionId: string, path: string) => getBackend().call('snapshots.take', { connectionId, path }),

@@ -22,18 +22,16 @@ import type { SubtreeSnapshot } from '../contract.ts';
 import { buildRestoreJob, canRestoreAt, placeSnapshot, toSnapshotSide } from './snapshot-jobs.ts';
 import { startingSnapshots } from './running-snapshots.ts';
 import { useSnapshotsStore } from './store.ts';
-import { nodeTabRequest } from '#app/explorer/view/node-tabs.ts';
 
-/** Locates a znode of the snapshot in a connection. Without `path`, that is the snapshot's root. */
-function locate(snapshot: SubtreeSnapshot, connectionId: string, path: string | undefined) {
-  if (path !== undefined) return { below: toRelativePath(snapshot.path, path), to: { connectionId, path } };
+/** Locates the root of a snapshot in a connection. */
+function locate(snapshot: SubtreeSnapshot, connectionId: string) {
   const chroot = useConnectionsStore().byId.get(connectionId)?.chroot ?? '';
   const placed = placeSnapshot(snapshot, chroot);
   return { below: placed.below, to: { connectionId, path: placed.path } };
 }
 
-function restore(snapshot: SubtreeSnapshot, connectionId: string, path?: string): void {
-  const { below, to } = locate(snapshot, connectionId, path);
+function restore(snapshot: SubtreeSnapshot, connectionId: string): void {
+  const { below, to } = locate(snapshot, connectionId);
   useReviewsStore().open({ work: buildRestoreJob(snapshot, below, to) });
 }
 
@@ -49,12 +47,6 @@ async function listSides(connectionId: string, path: string) {
     const side = toSnapshotSide(snapshot, toRelativePath(snapshot.path, path));
     return { id: snapshot.id, label: side.snapshot, side };
   });
-}
-
-async function restoreNewest(connectionId: string, path: string): Promise<void> {
-  const [newest] = await listCovering(connectionId, path);
-  if (newest !== undefined) restore(newest, connectionId, path);
-  else useToastsStore().show(useText().t('snapshots.noneCovers', { path }), 'info', undefined, connectionId);
 }
 
 /** A snapshot stays in the background. Its button shows the progress, and a notification gives its result. */
@@ -96,14 +88,8 @@ async function take(connectionId: string, path: string): Promise<void> {
   );
 }
 
-function showList(connectionId: string, path: string): void {
-  useSnapshotsStore().unfoldedPath = path;
-  useWorkbenchStore().openNode(connectionId, path);
-  nodeTabRequest.value = { connectionId, path, tab: 'history' };
-}
-
-async function compare(snapshot: SubtreeSnapshot, connectionId: string, path?: string): Promise<void> {
-  const { below, to } = locate(snapshot, connectionId, path);
+async function compare(snapshot: SubtreeSnapshot, connectionId: string): Promise<void> {
+  const { below, to } = locate(snapshot, connectionId);
   const sides = { a: toSnapshotSide(snapshot, below), b: { kind: 'live', ...to } } as const;
   const job = await useJobsStore().startReadJob({ kind: 'compare', ...sides, acl: true, ephemerals: false }, false);
   useActivityStore().showJob(job.jobId);
@@ -153,10 +139,8 @@ export function useSnapshotActions() {
       void action(...args).catch((thrown: unknown) => useToastsStore().showError(title, thrown));
   return {
     restore,
-    showList,
     listSides,
     take: guard(take, t('snapshots.takeFailed')),
-    restoreNewest: guard(restoreNewest, t('snapshots.listFailed')),
     compare: guard(compare),
     save: guard(save),
     offerLocalEnsemble: (snapshot: SubtreeSnapshot) =>

@@ -1,9 +1,8 @@
 <script setup lang="ts">
-/** The History tab of a znode: every known version, newest first, with the gaps between them. */
+/** Every known version of a znode, newest first, with the gaps between them. */
 import { History as HistoryIcon } from '@lucide/vue';
 import { refDebounced } from '@vueuse/core';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { openChanges } from '#app/compare/view/changes/open-changes.ts';
 import type { ChangeRow, TimelineRow } from '#app/history/core/merge-timeline.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
@@ -21,7 +20,7 @@ import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts
 import RestoreValueDialog, { type RestorableValue } from '#app/watches/view/RestoreValueDialog.vue';
 import { useWatchesStore } from '#app/watches/view/stores/watches.ts';
 import { getMaskingMode } from '#app/watches/view/use-watch-events.ts';
-import { backupViewOpeners, unlockBackupSlot, znodeHistorySlot } from '#app/znodes/view/extensions.ts';
+import { backupViewOpeners, unlockBackupSlot } from '#app/znodes/view/extensions.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import type { ZnodeTab } from '../znode-tab.ts';
 import { describeNote, isChangeRow, listColumns } from './row-text.ts';
@@ -70,7 +69,6 @@ const rowAt = (at: number): TimelineRow => rows.value[at] as TimelineRow;
 const mode = computed(() => getMaskingMode(connectionId, path));
 const restoring = shallowRef<RestorableValue | null>(null);
 
-const isParent = computed(() => (currentStat.value?.numChildren ?? 0) > 0 || (currentStat.value?.cversion ?? 0) > 0);
 const isWatched = computed(() =>
   watches
     .of(connectionId)
@@ -129,10 +127,6 @@ function restore(row: TimelineRow | undefined): void {
 
 <template>
   <div class="timeline">
-    <NoticeBar v-if="isParent" :text="t('timeline.onlyOwn')">
-      <Button size="small" @click="openChanges(connectionId, path)">{{ t('compare.changesSince') }}</Button>
-    </NoticeBar>
-    <SlotOutlet :of="znodeHistorySlot" :props="{ connectionId, path }" />
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('history.failed')" />
     <NoticeBar v-for="(note, at) in notes" :key="at" severity="warning" :text="describeNote(note)">
       <SlotOutlet

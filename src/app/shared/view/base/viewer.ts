@@ -19,11 +19,11 @@ export const isListOffered = (childCount: number): boolean => !hasViewerKey || !
 /** A view is offered if the command that shows it is. */
 const VIEWER_COMMANDS: ReadonlySet<string> = new Set(
   `showOverview showCluster showSearch showWatches showFeed showProducts
-  refreshBranch readNewest watchNode searchBelow changesSince copyPath copyName copyLink collapseAll
+  refreshBranch readNewest watchNode searchBelow nodeHistory copyPath copyName copyLink collapseAll
   reopenTab closeTab closeConnection showMenu showPalette refresh toggleTree togglePanel showNotifications
   splitEditor focusOtherGroup joinGroups closeGroup themeSystem themeLight themeDark languageSystem
   goToPath back forward goToParent focusTree find filterTree focusNode showDataTab showChildrenTab showAclTab
-  nextTab previousTab startPage nextConnection previousConnection showShortcuts showAbout`.split(/\s+/),
+  showHistoryTab nextTab previousTab startPage nextConnection previousConnection showShortcuts showAbout`.split(/\s+/),
 );
 
 export const isCommandOffered = (id: string): boolean =>

@@ -1,8 +1,7 @@
 /** Messages for the Compare view. */
 
 export const compareMessages = {
-  changesSince: 'Changes since…',
-  changesTitle: 'Changes in {name}',
+  showHistory: 'Show history',
   notRun: 'Not compared yet',
   start: 'Select two subtrees, then click Compare',
   refresh: 'Refresh',

@@ -4,8 +4,7 @@ import type * as en from '../en/compare.ts';
 import type { TranslationOf } from '#app/shared/view/i18n/message-types.ts';
 
 export const compareMessages: TranslationOf<typeof en.compareMessages> = {
-  changesSince: '查看某时以来的变更…',
-  changesTitle: '{name} 的变更',
+  showHistory: '查看历史',
   notRun: '尚未比较',
   start: '选择两个子树，然后点击“比较”',
   refresh: '刷新',

@@ -4,7 +4,6 @@ export const timelineMessages = {
   label: 'Versions of this znode',
   none: 'No versions of this znode are known',
   noneText: 'ZooKeeper keeps no history. This tab shows what Zooscope has seen, and what backups contain.',
-  onlyOwn: 'These versions do not include the changes below this znode.',
   columns: { time: 'Time', version: 'Version', change: 'Change', author: 'Changed by', source: 'Known from' },
   versions: { create: 'Created', setData: 'Version {n}', setAcl: 'ACL {n}', delete: 'Deleted' },
   current: 'current',

@@ -7,7 +7,6 @@ export const timelineMessages: TranslationOf<typeof enTimeline> = {
   label: '此节点的版本',
   none: '没有此节点的已知版本',
   noneText: 'ZooKeeper 不保留历史。此标签页显示 Zooscope 读到过的内容和备份中的内容。',
-  onlyOwn: '这些版本不包含此节点之下的变更。',
   columns: { time: '时间', version: '版本', change: '变更', author: '修改者', source: '来源' },
   versions: { create: '已创建', setData: '版本 {n}', setAcl: 'ACL {n}', delete: '已删除' },
   current: '当前',

@@ -25,7 +25,6 @@ export const fileMessages = {
   noTarget: 'No writable connection is open. Open a connection first.',
   notThere:
     'This znode does not exist at the selected point in time. The editor still shows its data from the previously selected point in time.',
-  recoverFromLogs: 'Recover from transaction logs…',
   folderHint: 'You can also enter the absolute path of a folder, such as /var/lib/zookeeper.',
   chooseFolder: 'Folder…',
 };

@@ -27,7 +27,6 @@ export const fileMessages: TranslationOf<typeof en> = {
   noAclsText: '此文件导出时未包含节点的 ACL。',
   noTarget: '没有已打开的可写连接，请先打开一个连接。',
   notThere: '该节点在所选时间点不存在。编辑器中仍是切换时间点之前显示的数据。',
-  recoverFromLogs: '从事务日志恢复…',
   folderHint: '也可以输入文件夹的绝对路径，例如 /var/lib/zookeeper。',
   chooseFolder: '文件夹…',
 };

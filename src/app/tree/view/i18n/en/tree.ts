@@ -4,7 +4,6 @@ export const treeMessages = {
   submenus: {
     copy: 'Copy as text',
     transfer: 'Transfer and compare',
-    history: 'Snapshots and changes',
     access: 'Access and quota',
     view: 'View',
   },
@@ -117,7 +116,6 @@ export const treeMessages = {
     refreshBranch: 'Refresh',
     createChild: 'New child…',
     setAclBelow: 'Set ACL recursively…',
-    subtreeHistory: 'Show my changes in subtree',
     removeRoot: 'Remove from tree',
   },
 };

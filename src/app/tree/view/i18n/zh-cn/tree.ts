@@ -110,7 +110,6 @@ export const treeMessages: TranslationOf<typeof en> = {
     refreshBranch: '刷新',
     createChild: '新建子节点…',
     setAclBelow: '递归设置 ACL…',
-    subtreeHistory: '查看我在子树中的变更',
     removeRoot: '从树中移除',
   },
 };

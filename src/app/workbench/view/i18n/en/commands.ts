@@ -58,7 +58,7 @@ export const commandMessages = {
   reportAccess: 'Who has access…',
   setAclBelow: 'Set ACL recursively…',
   toggleFavourite: 'Toggle favourite',
-  subtreeHistory: 'Show my changes in subtree',
+  nodeHistory: 'History',
   themeSystem: 'Theme: system',
   themeLight: 'Theme: light',
   themeDark: 'Theme: dark',

@@ -9,7 +9,6 @@ export const nodeMessages = {
   toolbar: {
     label: 'Znode toolbar',
     watchNode: 'Watch',
-    snapshots: 'Earlier snapshots',
     snapshotNode: 'Snapshot',
   },
   status: {

@@ -11,7 +11,6 @@ export const nodeMessages: TranslationOf<typeof en> = {
   toolbar: {
     label: '节点工具栏',
     watchNode: '监听',
-    snapshots: '已有快照',
     snapshotNode: '快照',
   },
   status: {

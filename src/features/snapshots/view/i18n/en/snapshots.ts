@@ -1,12 +1,10 @@
 /** Messages for subtree snapshots. */
 
 export const snapshotsMessages = {
-  command: { snapshotNode: 'Take snapshot', showSnapshots: 'Show snapshots', restoreSnapshot: 'Restore snapshot…' },
+  command: { snapshotNode: 'Take snapshot' },
   title: 'Subtree snapshots',
-  covering: 'Restore the whole subtree: {n} {n|snapshot|snapshots}',
   note: '{n} {n|snapshot|snapshots} on this machine, {size}',
   none: 'To save a subtree on this machine, select a znode and click Snapshot.',
-  noneCovers: 'No snapshot of this ensemble covers {path}',
   taken: 'Saved a snapshot of {path} with {n} {n|znode|znodes}',
   aclsNotSaved:
     'It cannot restore the {n|ACL of {n} znode|ACLs of {n} znodes}, because you lack ADMIN permission there',

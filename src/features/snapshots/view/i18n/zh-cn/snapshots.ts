@@ -6,12 +6,10 @@ import type { snapshotErrors } from '#features/snapshots/core/messages.ts';
 import type * as en from '../en/snapshots.ts';
 
 export const snapshotsMessages: TranslationOf<typeof en.snapshotsMessages> = {
-  command: { snapshotNode: '创建快照', showSnapshots: '查看快照', restoreSnapshot: '恢复快照…' },
+  command: { snapshotNode: '创建快照' },
   title: '子树快照',
-  covering: '恢复整个子树：{n} 个快照',
   note: '本机有 {n} 个快照，共 {size}',
   none: '要在本机保存子树，请选择一个节点并点击“快照”。',
-  noneCovers: '此集群没有包含 {path} 的快照',
   taken: '已保存 {path} 的快照，共 {n} 个节点',
   aclsNotSaved: '您对 {n} 个节点没有 ADMIN 权限，因此该快照无法恢复其 ACL',
   progress: '快照：{percent}%',
