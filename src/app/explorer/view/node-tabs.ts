@@ -3,6 +3,7 @@
 import { shallowRef } from 'vue';
 import type { Stat } from '#core/model/stat.ts';
 import type { ValueMatch } from '#core/values/value-match.ts';
+import type { HistoryMode } from '../../compare/view/changes/open-history.ts';
 
 /** The ID of a built-in tab, or of a tab that a feature added. */
 export type NodeViewTab = 'data' | 'children' | 'acl' | 'watch' | 'history' | (string & {});
@@ -35,3 +36,7 @@ export function chooseInitialTab(
   if (stat.numChildren === 0) return 'data';
   return stat.dataLength === 0 ? 'children' : chosen;
 }
+
+/** A parent without data has no versions worth listing. */
+export const chooseHistoryMode = (stat: Pick<Stat, 'dataLength' | 'numChildren'> | null): HistoryMode =>
+  stat !== null && stat.dataLength === 0 && stat.numChildren > 0 ? 'changes' : 'versions';

@@ -23,9 +23,9 @@ const { mode, folders = undefined } = defineProps<{
 const file = defineModel<string>({ required: true });
 /**
  * The `replace` event tells the parent component whether the user has already agreed to overwrite the selected file.
- * The parent then does not need to ask again.
+ * The parent then does not need to ask again. `picked` follows a choice of a file that was not typed.
  */
-const emit = defineEmits<{ replace: [agreed: boolean] }>();
+const emit = defineEmits<{ replace: [agreed: boolean]; picked: [] }>();
 const { t, translateBackend } = useText();
 const { bytes, dateTime, number } = useFormat();
 const jobs = useJobsStore();
@@ -63,11 +63,16 @@ function describeError(thrown: unknown): string {
   return translateBackend(messageKeyed ?? message);
 }
 
+function pick(chosen: string): void {
+  file.value = chosen;
+  emit('picked');
+}
+
 async function browse(what: typeof mode): Promise<void> {
   try {
     const { file: selected, replace = false } = await jobs.chooseFile(what, file.value === '' ? null : file.value);
     if (selected === null) return;
-    file.value = selected;
+    pick(selected);
     if (mode !== 'save') return;
     fileAllowedToReplace = replace ? selected : null;
     emit('replace', replace);
@@ -87,7 +92,7 @@ async function uploadFile(selected: File | null): Promise<void> {
   problem.value = '';
   uploadProgress.value = 0;
   try {
-    file.value = await jobs.upload(selected, (fraction) => (uploadProgress.value = fraction), uploadController.signal);
+    pick(await jobs.upload(selected, (fraction) => (uploadProgress.value = fraction), uploadController.signal));
   } catch (thrown) {
     if (!isCallCancelledError(thrown)) problem.value = describeError(thrown);
   } finally {
@@ -110,7 +115,7 @@ function onDrop(event: DragEvent): void {
   const [droppedPath] = mode === 'open' ? openRequests.pathsOf(event.dataTransfer?.files ?? []) : [];
   if (droppedPath === undefined) return;
   event.preventDefault();
-  file.value = droppedPath;
+  pick(droppedPath);
 }
 
 if (mode === 'open') {
@@ -153,7 +158,7 @@ if (mode === 'open') {
         type="button"
         class="entry"
         :class="{ selected: entry.file === file }"
-        @click="file = entry.file"
+        @click="pick(entry.file)"
       >
         <span class="mono truncate">{{ getBaseName(entry.file) }}</span>
         <span class="numeric">{{ bytes(entry.bytes) }}</span>

@@ -2,6 +2,8 @@
 
 import { Clock } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { pointProviders } from '#app/history/view/extensions.ts';
 import { bindComponentProps } from '#app/shared/view/base/bound-component.ts';
 import { isDataDirConnection, registerView } from '#app/shared/view/base/views.ts';
 import { znodeViewTabExtensions } from '#app/znodes/view/extensions.ts';
@@ -9,6 +11,7 @@ import { treeDecorators } from '#app/tree/view/decorations.ts';
 import { connectionHomePageProviders, offlineSourceBarSlot } from '#app/workbench/view/extensions.ts';
 import { fileOpenedListeners } from '#app/sources/view/stores/source-events.ts';
 import { useChangedInLiveEnsembleBadges } from './use-changed-in-live-ensemble-badges.ts';
+import { listPointActions } from './point-actions.ts';
 import { useDataDirStore } from './store.ts';
 import { registerMessages } from '#app/shared/view/i18n/messages.ts';
 import { dataDirMessages } from './i18n/en/data-dir.ts';
@@ -33,6 +36,11 @@ znodeViewTabExtensions.add({
   component: defineAsyncComponent(() => import('./NodeHistoryTab.vue')),
   when: ({ source }) => source?.dataDir !== undefined,
   isPreferred: true,
+});
+pointProviders.add({
+  // Each open data directory is a source.
+  getRevision: () => useConnectionsStore().list.filter(isDataDirConnection).length,
+  listActions: listPointActions,
 });
 treeDecorators.add(useChangedInLiveEnsembleBadges);
 

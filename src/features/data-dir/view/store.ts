@@ -178,7 +178,7 @@ export const useDataDirStore = defineStore('dataDir', () => {
   }
 
   /** Moves to another point in time, and cancels any seek that is still running. A failure is shown as a toast. */
-  async function seek(connectionId: string, request: PointInTimeRequest): Promise<void> {
+  async function seek(connectionId: string, request: PointInTimeRequest): Promise<boolean> {
     const state = of(connectionId);
     const abort = new AbortController();
     const toasts = useToastsStore();
@@ -186,12 +186,15 @@ export const useDataDirStore = defineStore('dataDir', () => {
     state.moving?.abort();
     state.moving = abort;
     try {
-      if (!(await getBackend().call('dataDir.move', { connectionId, target: request }, { signal: abort.signal })))
-        toasts.show(t('dataDir.time.noStep'), 'info', undefined, connectionId);
+      const hasMoved = await getBackend().call('dataDir.move', { connectionId, target: request }, { signal: abort.signal });
+      if (!hasMoved) toasts.show(t('dataDir.time.noStep'), 'info', undefined, connectionId);
+      return hasMoved;
     } catch (thrown) {
       if (!isCallCancelledError(thrown)) toasts.showError(t('dataDir.time.failed'), thrown, connectionId);
+      return false;
+    } finally {
+      if (state.moving === abort) state.moving = null;
     }
-    if (state.moving === abort) state.moving = null;
   }
 
   /**

@@ -112,7 +112,8 @@ liveChangesSlot.add(
 
 subtreeMeasurers.add(async (connectionId, path, signal) => {
   const scan = { connectionId, path, scanId: randomId(), nodesPerSecondMax: null, sample: false };
-  return (await getBackend().call('search.measure', scan, { signal })).total.bytes;
+  const { total, counts } = await getBackend().call('search.measure', scan, { signal });
+  return counts.unlistedPath === undefined ? total.bytes : null;
 });
 
 nodeNameSearchProviders.addForAll({

@@ -1,14 +1,13 @@
 <script setup lang="ts">
 /** A list of snapshots with their actions. An unfinished one shows the progress of its job. */
 import { Ellipsis } from '@lucide/vue';
-import { computed, shallowRef } from 'vue';
+import { computed } from 'vue';
 import { useActivityStore } from '#app/jobs/view/stores/activity.ts';
 import { formatTarget } from '#app/connections/contract/target.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { describeConsistency } from '#app/jobs/view/consistency-text.ts';
 import { isJobActive, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
-import ConfirmDialog from '#app/shared/view/components/base/ConfirmDialog.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import { joinMenuGroups, type MenuItem } from '#app/shared/view/components/base/menu-item.ts';
@@ -19,7 +18,6 @@ import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import type { SubtreeSnapshot } from '../contract.ts';
-import { formatSnapshotLabel } from './snapshot-jobs.ts';
 import { useSnapshotActions } from './use-snapshot-actions.ts';
 
 const { connectionId } = defineProps<{ connectionId: string; snapshots: readonly SubtreeSnapshot[] }>();
@@ -29,7 +27,6 @@ const actions = useSnapshotActions();
 const activity = useActivityStore();
 const connections = useConnectionsStore();
 const jobs = useJobsStore();
-const deleting = shallowRef<SubtreeSnapshot | null>(null);
 
 const isLive = computed(() => connections.byId.get(connectionId)?.source === undefined);
 const columns = computed(() => {
@@ -97,14 +94,9 @@ function buildMenu(snapshot: SubtreeSnapshot): MenuItem[] {
     snapshot.content === null ? [] : reading,
     [
       item('rename', () => actions.rename(snapshot)),
-      { ...item('delete', () => (deleting.value = snapshot)), danger: true },
+      { ...item('delete', () => actions.offerRemoval(snapshot)), danger: true },
     ],
   ]);
-}
-
-function confirmDelete(snapshot: SubtreeSnapshot): void {
-  actions.remove(snapshot);
-  deleting.value = null;
 }
 </script>
 
@@ -143,15 +135,6 @@ function confirmDelete(snapshot: SubtreeSnapshot): void {
       </span>
     </template>
   </DataTable>
-  <ConfirmDialog
-    v-if="deleting"
-    open
-    :title="t('snapshots.deleteTitle')"
-    :text="t('snapshots.deleteText', { label: formatSnapshotLabel(deleting), path: deleting.path })"
-    :confirm="t('snapshots.deleteConfirm')"
-    @update:open="deleting = null"
-    @confirm="confirmDelete(deleting)"
-  />
 </template>
 
 <style scoped>

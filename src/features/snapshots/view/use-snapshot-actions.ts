@@ -147,7 +147,9 @@ export function useSnapshotActions() {
       useDialogsStore().open({ kind: 'openSnapshotLocally', snapshot }),
     openInLocalEnsemble: guard(openInLocalEnsemble),
     remove: guard(({ id }: SubtreeSnapshot) => useSnapshotsStore().remove(id)),
-    browse: ({ file }: SubtreeSnapshot) => useDialogsStore().open({ kind: 'openFile', file }),
+    offerRemoval: (snapshot: SubtreeSnapshot) => useDialogsStore().open({ kind: 'deleteSnapshot', snapshot }),
+    browse: ({ file, path: root }: SubtreeSnapshot, path?: string) =>
+      useDialogsStore().open({ kind: 'openFile', file, ...(path && { path: `/${toRelativePath(root, path)}` }) }),
     rename: ({ id, name }: SubtreeSnapshot) => useDialogsStore().open({ kind: 'nameSnapshot', id, name }),
   };
 }

@@ -6,6 +6,6 @@ import { defineSlot } from '#app/shared/view/base/slot.ts';
 /** Holds the scan that answers from the live stats, if there is no earlier state to compare. */
 export const liveChangesSlot = defineSlot<{ connectionId: string; path: string; sinceMs: number }>();
 
-/** Each adds up the sizes of a subtree's values from their stats. */
+/** Each adds up the sizes of a subtree's values from their stats, or returns null if it has not seen them all. */
 export const subtreeMeasurers =
-  defineExtensionPoint<(connectionId: string, path: string, signal: AbortSignal) => Promise<number>>();
+  defineExtensionPoint<(connectionId: string, path: string, signal: AbortSignal) => Promise<number | null>>();

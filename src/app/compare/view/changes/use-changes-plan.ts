@@ -1,18 +1,26 @@
-/** The state of a "Changes since" tab: the time, the evidence for it, and whether the user has accepted its cost. */
+/** The state of a subtree's changes: the time, the evidence for it, and whether the user has accepted its cost. */
 
-import { computed, ref, shallowReactive, watch } from 'vue';
+import { computed, shallowReactive, shallowRef } from 'vue';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { SkippedEvidence } from '#app/history/contract/evidence.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { parseTimeInput } from '#core/filter/parse-time.ts';
 import { planChanges, type ChangesPlan } from '../stores/changes.ts';
+import { listCosts } from './changes-cost.ts';
+import { subtreeMeasurers } from './open-changes.ts';
 
 /** Each is a time as a user would type it. */
 export const TIME_PRESETS = ['10min', '1h', 'yesterday', '7d'] as const;
 
-const MAX_UNASKED_NODES = 10_000;
-const MAX_UNASKED_BYTES = 20_000_000;
-const MAX_UNASKED_TRANSACTIONS = 200_000;
+export interface ChosenTime {
+  /** A typed time, which each refresh resolves again, or an exact one. */
+  readonly time: string | number;
+  /** Set if the user has clicked a point of the time strip. */
+  readonly pointId?: string;
+}
+
+/** The sources that have turned out to be unusable, and why. */
+type Unusable = readonly { readonly pointId: string; readonly note: SkippedEvidence }[];
 
 export function findTimeProblem(text: string): 'invalid' | 'future' | null {
   const atMs = resolveTime(text);
@@ -23,41 +31,55 @@ export function findTimeProblem(text: string): 'invalid' | 'future' | null {
 const resolveTime = (text: string): number | null =>
   parseTimeInput(text, Date.now(), (at) => -new Date(at).getTimezoneOffset());
 
-function listCosts({ evidence, nodes }: ChangesPlan, isProduction: boolean): string[] {
-  const isLargeScan = isProduction || (nodes ?? Infinity) > MAX_UNASKED_NODES;
-  const isLargeLoad =
-    evidence !== null && (evidence.bytes > MAX_UNASKED_BYTES || evidence.transactions > MAX_UNASKED_TRANSACTIONS);
+export type ChangesPlanState = ReturnType<typeof useChangesPlan>;
 
-  const scans = evidence === null ? ['stats'] : ['stats', 'values'];
-  return [...(isLargeScan ? scans : []), ...(isLargeLoad ? [evidence.file] : [])];
-}
-
+/** Nothing is read until a time is chosen. */
 export function useChangesPlan(connectionId: string, path: string) {
   const connections = useConnectionsStore();
-  const { result: plan, failure, busy, load, clear } = useRequest<ChangesPlan>();
-  /** A typed time, which each refresh resolves again, or the exact time of a point. */
-  const since = ref<string | number>('1h');
+  const { result: plan, failure, busy, load, clear } = useRequest<ChangesPlan & { costs: string[]; unusable: Unusable }>();
+  const since = shallowRef<ChosenTime | null>(null);
   /** A cost is accepted once for each tab, so that trying another time asks no further question. */
   const acceptedCosts = shallowReactive(new Set<string>());
 
-  const isProduction = computed(() => connections.byId.get(connectionId)?.environment === 'production');
-  const costs = computed(() => (plan.value === null ? [] : listCosts(plan.value, isProduction.value)));
-  const needsConsent = computed(() => costs.value.some((cost) => !acceptedCosts.has(cost)));
-  const accept = (): void => costs.value.forEach((cost) => acceptedCosts.add(cost));
+  const needsConsent = computed(() => plan.value?.costs.some((cost) => !acceptedCosts.has(cost)) === true);
+  const accept = (): void => plan.value?.costs.forEach((cost) => acceptedCosts.add(cost));
+
+  /** If the size cannot be measured, the user is asked, and the comparison reports any failure. */
+  async function measureValues(signal: AbortSignal): Promise<number | null> {
+    const measure = acceptedCosts.has('values') ? undefined : subtreeMeasurers.items[0];
+    return (await measure?.(connectionId, path, signal).catch(() => null)) ?? null;
+  }
+
+  function loadPlan(sinceMs: number, unusable: Unusable): void {
+    const isProduction = connections.byId.get(connectionId)?.environment === 'production';
+    const choice = { pointId: since.value?.pointId, without: unusable.map(({ pointId }) => pointId) };
+    clear();
+    void load(async (signal) => {
+      const planned = await planChanges({ connectionId, path, sinceMs, ...choice }, signal);
+      const costs = await listCosts(planned, isProduction, () => measureValues(signal));
+      return { ...planned, skipped: [...planned.skipped, ...unusable.map(({ note }) => note)], costs, unusable };
+    });
+  }
 
   function refresh(): void {
-    const sinceMs = typeof since.value === 'number' ? since.value : resolveTime(since.value);
-    clear();
-    if (sinceMs !== null) void load((signal) => planChanges({ connectionId, path, sinceMs }, signal));
+    const time = since.value?.time ?? null;
+    const sinceMs = typeof time === 'string' ? resolveTime(time) : time;
+    if (sinceMs === null) clear();
+    else loadPlan(sinceMs, []);
   }
 
-  /** Falls back to the live stats, if the evidence has turned out to be unusable. */
-  function skipEvidence(kind: SkippedEvidence['kind'], detail = ''): void {
+  /** Null returns to the state before the first choice. */
+  function choose(time: ChosenTime | null): void {
+    since.value = time;
+    refresh();
+  }
+
+  /** Lets the next source answer, or else the live stats. */
+  function skipEvidence(kind: SkippedEvidence['kind']): void {
     if (!plan.value?.evidence) return;
-    const { evidence, skipped } = plan.value;
-    plan.value = { ...plan.value, evidence: null, skipped: [...skipped, { kind, origin: evidence.origin, detail }] };
+    const { evidence, sinceMs, unusable } = plan.value;
+    loadPlan(sinceMs, [...unusable, { pointId: evidence.pointId, note: { kind, origin: evidence.origin } }]);
   }
 
-  watch(since, refresh, { immediate: true });
-  return { since, plan, failure, busy, needsConsent, accept, refresh, skipEvidence };
+  return { since, plan, failure, busy, needsConsent, accept, choose, refresh, skipEvidence };
 }

@@ -228,7 +228,6 @@ function restore(row: TimelineRow | undefined): void {
 .timeline {
   display: flex;
   flex-direction: column;
-  height: 100%;
   overflow: auto;
   container: timeline / inline-size;
 }

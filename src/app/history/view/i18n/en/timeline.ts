@@ -1,6 +1,52 @@
 /** Messages for the History tab of a znode. They are registered when the tab is first shown. */
 
 export const timelineMessages = {
+  modes: { label: 'Show', versions: 'Versions', changes: 'Subtree changes' },
+  start: {
+    title: 'See what has changed',
+    withPoints: 'Click a point on the strip, or choose a time.',
+    withoutPoints: 'Choose a time. To see and restore old values, add an export or a data directory as a source.',
+    viewer: 'Choose a time to list the znodes that were created or modified after it.',
+  },
+  strip: {
+    label: 'Points in time',
+    none: 'No snapshot, export or backup of this znode yet',
+    failed: 'Could not list the points in time',
+    kinds: { snapshot: 'Snapshot', export: 'Export', backup: 'Backup', logs: 'Logs', own: 'Your change' },
+    groups: {
+      snapshot: '{n} snapshots',
+      export: '{n} exports',
+      backup: '{n} backups',
+      logs: '{n} spans of logs',
+      own: '{n} changes by you',
+      mixed: '{n} points',
+    },
+    subject: '{kind}: {path}',
+    range: '{from} – {to}',
+  },
+  point: {
+    actions: 'Actions for this point',
+    browse: 'Browse',
+    save: 'Save as file…',
+    openLocally: 'Open in a local ensemble',
+    showOperation: 'Show your change in Activity',
+    failed: 'Could not open this point',
+  },
+  source: {
+    add: 'Add a source…',
+    title: 'Add a source',
+    text: 'Select an export, a data directory or a backup archive that contains {path}. It may come from another machine, and is only read.',
+    submit: 'Add source',
+    failed: 'Could not add the source',
+    unproven:
+      'Nothing in this file proves that it is from this ensemble. If it is not, a restore would write the values of another ensemble.',
+    confirm: 'It is from this ensemble',
+    contradicts: 'This file is from another ensemble, because its znodes have other zxids and creation times.',
+    compare: 'Open in Compare',
+    absent: 'This file has no earlier state of {path}.',
+    forget: 'Forget this source',
+    forgetFailed: 'Could not forget the source',
+  },
   label: 'Versions of this znode',
   none: 'No versions of this znode are known',
   noneText: 'ZooKeeper keeps no history. This tab shows what Zooscope has seen, and what backups contain.',

@@ -4,7 +4,7 @@ import type { TranslationOf } from '#app/shared/view/i18n/message-types.ts';
 import type { treeMessages as en } from '../en/tree.ts';
 
 export const treeMessages: TranslationOf<typeof en> = {
-  submenus: { copy: '复制为文本', transfer: '迁移与比较', history: '快照与变更', access: '权限与配额', view: '查看' },
+  submenus: { copy: '复制为文本', transfer: '迁移与比较', access: '权限与配额', view: '查看' },
   create: '新建节点…',
   exportNode: '导出子树…',
   importNode: '导入子树…',
