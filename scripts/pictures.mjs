@@ -34,7 +34,7 @@ const SCREENS = {
 /** The screens of test/sheet/tutorial.test.ts. */
 const TUTORIAL_SCREENS = ['overview', 'znode', 'watches', 'connection'];
 /** The still scenes of test/sheet/readme.test.ts. */
-const README_SCENES = ['ensemble', 'history', 'snapshot', 'local-ensemble', 'session-timeline'];
+const README_SCENES = ['ensemble', 'history', 'local-ensemble', 'session-timeline'];
 /** How long the recording shows each frame of the failover, in hundredths of a second. */
 const FAILOVER_DELAYS = [200, 150, 450, 350];
 /** A cropped picture needs an edge on the README's white page. */

@@ -48,7 +48,7 @@ async function prepareClick(locator) {
 const prepareDialogButton = ({ page }, name) =>
   prepareClick(page.locator(DIALOG).getByRole('button', { name, exact: true }));
 
-/** Opens a znode's menu, and returns the item, or null if this checkout lacks it. @param {AppWindow} window @param {string} path @param {string} name */
+/** Opens a znode's menu, and returns the item, or null if this checkout lacks it. @param {AppWindow} window @param {string} path @param {string | RegExp} name */
 async function findMenuItem({ page }, path, name) {
   await page.locator(`[role=treeitem][data-key="${path}"]`).click({ button: 'right' });
   const menu = page.getByRole('menu').first();
@@ -109,8 +109,10 @@ async function exportWithoutSecrets(window, { source }) {
 /** @param {AppWindow} window @param {Subtrees} subtrees */
 async function showChanges(window, { target }) {
   const { page, waitFor, measure } = window;
+  // A checkout that is compared with this one may have a menu item that starts the scan itself.
   const item = await findMenuItem(window, target, 'Changes since…');
-  if (item === null) return;
+  if (item === null) await (await findMenuItem(window, target, /^History$/))?.click();
+  const start = item ?? page.getByRole('radio', { name: 'Last hour' });
 
   /** @param {string} name @param {import('playwright-core').Locator} trigger @param {RegExp} source @param {RegExp} row */
   async function show(name, trigger, source, row) {
@@ -123,7 +125,7 @@ async function showChanges(window, { target }) {
     await measure(name, clickAndAcceptCost, '.changes-view [role=option]', row);
   }
 
-  await show('changes since: stats', item, /from the live stats/, /Value changed|Created/);
+  await show('changes since: stats', start, /from the live stats/, /Value changed|Created/);
   const useSnapshot = page.getByRole('button', { name: /^Compare with \d/ });
   await show('changes since: snapshot', useSnapshot, /Compared with the snapshot/, /1 setting/);
 }

@@ -5,13 +5,13 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { getReview } from './support/activity.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
+import { reviewSnapshot } from './support/history.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   clickTreeRowMenuItem,
   navigateToNode,
   retryUntilPasses,
   selectDropdownOption,
-  selectNodeTab,
 } from './support/workbench.ts';
 
 const CREATE = `
@@ -52,9 +52,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a busy ta
     await waitForWrite();
     await waitForWrite();
 
-    await selectNodeTab(page, 'History');
-    await page.getByText('Restore the whole subtree: 1 snapshot').click();
-    await page.getByRole('table', { name: 'Subtree snapshots' }).getByRole('button', { name: 'Restore…' }).click();
+    await reviewSnapshot(page, '/state');
     const review = getReview(page);
     await review.getByText('Atomic', { exact: true }).waitFor();
     await waitForWrite();

@@ -1,4 +1,4 @@
-/** Tests "Changes since" with each kind of evidence, on an Apache server that another client changes. */
+/** Tests the changes of a subtree in History with each kind of evidence, on an Apache server that another client changes. */
 
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,6 +17,7 @@ import { findAxeViolations } from './support/accessibility.ts';
 import { getDifferenceRow, toggleReviewRow } from './support/activity.ts';
 import { startWebApp } from './support/app.ts';
 import { captureScreenshot, captureScreenshotVariants, openAppPage } from './support/browser.ts';
+import { choosePoint, enterTime, getRestoreButton, getSubtreeChanges, getTimeField, getTimeStrip, openHistory, runPointAction } from './support/history.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import * as ui from './support/workbench.ts';
 
@@ -24,9 +25,8 @@ const OPEN = { perms: 31, scheme: 'world', id: 'anyone' };
 const OLD_YAML = 'pool:\n  size: 20\ntimeout: 5\n';
 const OTHER_ENSEMBLE = join(import.meta.dirname, '../vectors/stored/cf5cd78b/archive');
 
-const getView = (page: Page) => page.getByRole('region', { name: /^Changes in \// });
 const readRows = (page: Page, name: string) =>
-  getView(page).getByRole('listbox', { name }).getByRole('option').allInnerTexts();
+  getSubtreeChanges(page).getByRole('listbox', { name }).getByRole('option').allInnerTexts();
 
 /** Returns a time that no transaction shares. */
 async function markTime(): Promise<number> {
@@ -34,11 +34,6 @@ async function markTime(): Promise<number> {
   const atMs = Date.now();
   await sleep(20);
   return atMs;
-}
-
-async function enterTime(page: Page, atMs: number): Promise<void> {
-  await getView(page).getByLabel('Other time').fill(new Date(atMs).toISOString());
-  await page.keyboard.press('Enter');
 }
 
 async function getConnection(api: BackendApiClient) {
@@ -132,12 +127,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
 
     await ui.navigateToNode(page, '/stats');
     await ui.selectNodeTab(page, 'History');
-    await page.getByRole('button', { name: 'Changes since…' }).waitFor();
-    await captureScreenshot(page, 'changes-history-tab');
-    await page.getByRole('button', { name: 'Changes since…' }).click();
-    await getView(page).getByText('This reads the stats of 8 znodes').waitFor();
-    await captureScreenshot(page, 'changes-cost');
-    await getView(page).getByRole('button', { name: 'Show changes' }).click();
+    await getTimeStrip(page).getByText('No snapshot, export or backup').waitFor();
+    await getSubtreeChanges(page).getByText('Choose a time').waitFor();
+    await captureScreenshotVariants(app, page, 'changes-empty');
     await enterTime(page, sinceMs);
     const expected = [
       /stats\s+Children may have been deleted/,
@@ -148,11 +140,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await ui.retryUntilPasses(async () =>
       expect(await readRows(page, 'Changed znodes')).toEqual(expected.map((row) => expect.stringMatching(row))),
     );
-    await getView(page).getByText('deletions, ACL changes and old values cannot be listed').waitFor();
+    await getSubtreeChanges(page).getByText('deletions, ACL changes and old values cannot be listed').waitFor();
     expect(await findAxeViolations(page)).toEqual([]);
     await captureScreenshotVariants(app, page, 'changes-stats');
 
-    await getView(page).getByRole('button', { name: 'Keep history…' }).click();
+    await page.getByRole('button', { name: 'Keep history…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Keep history of /stats' });
     await dialog.getByText('Each run reads 8 znodes').waitFor();
     const archive = createTemporaryDirectory();
@@ -166,16 +158,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     );
 
     await makeFiveChanges('/stats');
-    await getView(page).getByRole('button', { name: 'Keep history…' }).click();
+    await page.getByRole('button', { name: 'Keep history…' }).click();
     await page.getByRole('dialog').getByText('already has a backup').waitFor();
     await page.keyboard.press('Escape');
-    await getView(page).getByRole('button', { name: 'Refresh' }).click();
-    await getView(page)
-      .getByRole('button', { name: /^Compare with \d/ })
-      .click();
-    await getView(page).getByText('from the ensemble. It also loads a file').waitFor();
-    await getView(page).getByRole('button', { name: 'Show changes' }).click();
-    await getView(page)
+    await choosePoint(page, /^Backup/);
+    await getSubtreeChanges(page)
       .getByText(/^Compared with the backup of/)
       .waitFor();
     await expectFiveChanges(page);
@@ -194,21 +181,19 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     const sinceMs = await markTime();
     await makeFiveChanges('/snap');
 
-    await ui.clickTreeRowMenuItem(page, '/snap', 'Changes since…');
+    await openHistory(page, '/snap');
     await enterTime(page, sinceMs);
     await expectFiveChanges(page);
-    await getView(page)
+    await getSubtreeChanges(page)
       .getByRole('checkbox', { name: /^Show 1 changed before/ })
       .waitFor();
     expect(
-      await getView(page)
-        .getByRole('button', { name: /^Restore/ })
+      await getRestoreButton(page)
         .isDisabled(),
     ).toBe(true);
 
     await toggleReviewRow(page, 'pool.size');
-    await getView(page)
-      .getByRole('button', { name: /^Restore/ })
+    await getRestoreButton(page)
       .click();
     await ui.retryUntilPasses(async () =>
       expect(await readText('/snap/app.yaml')).toBe('pool:\n  size: 20\ntimeout: 9\n'),
@@ -234,11 +219,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await backUp(await app.api(), { kind: 'local', path: suite.server.configFile });
 
     await ui.navigateToNode(page, '/logs');
-    await ui.runPaletteCommand(page, 'Changes since');
+    await ui.selectNodeTab(page, 'History');
     await enterTime(page, beforeMs);
-    await getView(page).getByText('This znode does not exist in the backup at that time.').waitFor();
+    await getSubtreeChanges(page).getByText('This znode does not exist in the backup at that time.').waitFor();
     await enterTime(page, Date.now() + 60_000);
-    await getView(page).getByText('That time is in the future').waitFor();
+    await page.getByText('That time is in the future').waitFor();
     await enterTime(page, sinceMs);
     await expectFiveChanges(page);
     for (const name of ['gone', 'locked'])
@@ -246,12 +231,97 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await captureScreenshotVariants(app, page, 'changes-logs');
 
     await toggleReviewRow(page, 'gone');
-    await getView(page)
-      .getByRole('button', { name: /^Restore/ })
+    await getRestoreButton(page)
       .click();
     await ui.retryUntilPasses(async () => expect(await readText('/logs/gone')).toBe('bye'));
     await page.setViewportSize({ width: 820, height: 640 });
     await captureScreenshot(page, 'changes-narrow');
+
+    await runPointAction(page, 'Browse');
+    await ui.navigateToNode(page, '/logs/flag');
+    await ui.selectNodeTab(page, 'Data');
+    await ui.waitForEditorText(page, '/logs/flag', 'on');
+  });
+
+  test('with only an export of / from another machine, one key is reverted in at most eight clicks', async () => {
+    await suite.other.create('/eight.yaml', OLD_YAML);
+    const otherMachine = createTemporaryDirectory();
+    const file = join(otherMachine, 'nightly.jsonl');
+    await spawnCli(otherMachine, ['export', suite.server.connectString, '/', '-o', file]).ended;
+    await suite.other.set('/eight.yaml', 'pool:\n  size: 2\ntimeout: 9\n');
+    const { page, app } = await suite.open(undefined, { environment: 'production' });
+    await page.evaluate(() => addEventListener('pointerdown', () => (window.name += '.'), true));
+
+    await ui.getTreeRow(page, '/eight.yaml').click();
+    await ui.selectNodeTab(page, 'History');
+    await page.getByRole('button', { name: 'Add a source…' }).click();
+    const chooser = page.waitForEvent('filechooser');
+    await page.getByRole('dialog').getByRole('button', { name: /^Upload/ }).click();
+    await (await chooser).setFiles(file);
+    await toggleReviewRow(page, 'pool.size');
+    await getRestoreButton(page).click();
+
+    await ui.retryUntilPasses(async () => expect(await readText('/eight.yaml')).toBe('pool:\n  size: 20\ntimeout: 9\n'));
+    const clicksInFileChooser = 2;
+    expect((await page.evaluate(() => window.name.length)) + clicksInFileChooser).toBeLessThanOrEqual(8);
+    await captureScreenshotVariants(app, page, 'changes-export');
+
+    await runPointAction(page, 'Forget this source');
+    await getSubtreeChanges(page).getByText('See what has changed').waitFor();
+    expect(await getTimeStrip(page).getByText('nightly').count()).toBe(0);
+  });
+
+  test('History opens without a request, keeps its ticks, and restores a deleted root', async () => {
+    await createConfig('/kept');
+    const { page, app } = await suite.open();
+    const api = await app.api();
+    const { connectionId } = await getConnection(api);
+    await takeSnapshot(api, '/kept');
+    await makeFiveChanges('/kept');
+
+    await ui.navigateToNode(page, '/kept');
+    await page.getByRole('tabpanel').getByText('same').waitFor();
+    const listRequests = async () =>
+      (await api.call('requests.history', { connectionId, afterSeq: 0 })).filter(({ path }) => path?.startsWith('/kept'));
+    const requestsBefore = (await listRequests()).length;
+    await page.keyboard.press('F1');
+    await page.keyboard.insertText('changes since');
+    await page.getByRole('option', { name: /^History/ }).click();
+    await getTimeField(page).and(page.locator(':focus')).waitFor();
+    await getTimeStrip(page).getByRole('button', { name: /^Snapshot/ }).waitFor();
+    expect((await listRequests()).slice(requestsBefore)).toEqual([]);
+
+    await choosePoint(page, /^Snapshot/);
+    await toggleReviewRow(page, 'flag');
+    await page.getByRole('radio', { name: 'Versions' }).click();
+    await ui.selectNodeTab(page, 'ACL');
+    await ui.navigateToNode(page, '/kept/quiet');
+    await openHistory(page, '/kept');
+    await page.getByRole('radio', { name: 'Subtree changes' }).click();
+    await getRestoreButton(page).and(page.getByRole('button', { name: 'Restore 1 znode' })).click();
+    await ui.retryUntilPasses(async () => expect(await readText('/kept/flag')).toBe('on'));
+
+    await suite.other.run("zk.delete('/kept', recursive=True)");
+    await choosePoint(page, /^Snapshot/);
+    await getDifferenceRow(page, 'quiet').getByText('Deleted').waitFor();
+    await captureScreenshotVariants(app, page, 'changes-deleted-root');
+    await page.getByRole('checkbox', { name: 'Select all differences' }).click();
+    await getRestoreButton(page).click();
+    await ui.retryUntilPasses(async () => expect(await readText('/kept/app.yaml')).toBe(OLD_YAML));
+  });
+
+  test('production asks first if the live values have grown to 2 MB', async () => {
+    await suite.other.run("for n in range(3): zk.create('/grown/n%d' % n, b'v', makepath=True)");
+    const { page, app } = await suite.open(undefined, { environment: 'production' });
+    await takeSnapshot(await app.api(), '/grown');
+    await suite.other.run("for n in range(3): zk.set('/grown/n%d' % n, b'v' * 700000)");
+
+    await openHistory(page, '/grown');
+    await choosePoint(page, /^Snapshot/);
+    await getSubtreeChanges(page).getByText('This reads 4 znodes with values').waitFor();
+    await captureScreenshot(page, 'changes-cost');
+    await getSubtreeChanges(page).getByRole('button', { name: 'Show changes' }).click();
+    await getDifferenceRow(page, 'n2').waitFor();
   });
 
   test('without ADMIN, the version of an ACL tells whether its hidden hashes were changed', async () => {
@@ -270,21 +340,22 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     for (const name of ['rotated', 'both']) await suite.other.setAcl(`/hidden/${name}`, [...toAcl('new'), owner]);
     for (const name of ['both', 'edited']) await suite.other.set(`/hidden/${name}`, 'new');
 
-    await ui.clickTreeRowMenuItem(page, '/hidden', 'Changes since…');
+    await openHistory(page, '/hidden');
     await enterTime(page, sinceMs);
     const expected = [/^both\s+Data, ACL/, /^edited\s+Data\s/, /^rotated\s+ACL/];
     await ui.retryUntilPasses(async () =>
       expect(await readRows(page, 'Differences')).toEqual(expected.map((row) => expect.stringMatching(row))),
     );
-    expect(await getView(page).getByText('could not be compared').count()).toBe(0);
+    expect(await getSubtreeChanges(page).getByText('could not be compared').count()).toBe(0);
   });
 
   test('a long list of live changes draws only the rows in view', async () => {
     await suite.other.run("for n in range(300): zk.create('/long/n%d' % n, makepath=True)");
     const { page } = await suite.open();
 
-    await ui.clickTreeRowMenuItem(page, '/long', 'Changes since…');
-    await getView(page).getByRole('option').first().waitFor();
+    await openHistory(page, '/long');
+    await page.getByRole('radio', { name: 'Last hour' }).click();
+    await getSubtreeChanges(page).getByRole('option').first().waitFor();
     expect((await readRows(page, 'Changed znodes')).length).toBeLessThan(100);
   });
 
@@ -310,13 +381,15 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     );
     onTestFinished(() => opened.close());
 
-    await ui.clickTreeRowMenuItem(opened.page, '/viewed', 'Changes since…');
-    await getView(opened.page).getByRole('button', { name: 'Show changes' }).click();
+    await openHistory(opened.page, '/viewed');
+    await opened.page.getByRole('radio', { name: 'Last hour' }).click();
+    await getSubtreeChanges(opened.page).getByRole('button', { name: 'Show changes' }).click();
     await ui.retryUntilPasses(async () => expect(await readRows(opened.page, 'Changed znodes')).toHaveLength(7));
-    expect([await opened.page.getByRole('button', { name: 'Keep history…' }).count(), opened.complaints]).toEqual([
-      0,
-      [],
-    ]);
+    const forOwners = getTimeStrip(opened.page)
+      .or(opened.page.getByRole('button', { name: /Keep history|Add a source|Take snapshot/ }))
+      .or(opened.page.getByRole('radio', { name: 'Versions' }));
+    expect([await forOwners.count(), opened.complaints]).toEqual([0, []]);
+    await captureScreenshot(opened.page, 'changes-viewer');
   });
 
   /** Returns the differences that random changes of the root's children have left, and the znodes that were written. */
@@ -406,16 +479,16 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await suite.other.setAcl(`${root}/vault`, [OPEN]);
     await suite.other.set(`${root}/flag`, 'off');
 
-    await ui.clickTreeRowMenuItem(page, root, 'Changes since…');
+    await openHistory(page, root);
     await enterTime(page, sinceMs);
     await getDifferenceRow(page, 'vault').getByText('Not compared').waitFor();
-    await getView(page).getByRole('alert').getByText(`: ${root}.`).waitFor();
+    await getSubtreeChanges(page).getByRole('alert').getByText(`: ${root}.`).waitFor();
     await page.getByRole('checkbox', { name: 'Select all differences' }).click();
-    const restore = getView(page).getByRole('button', { name: 'Restore 1 znode', exact: true });
+    const restore = getSubtreeChanges(page).getByRole('button', { name: 'Restore 1 znode', exact: true });
     await restore.waitFor();
     await page.setViewportSize({ width: 820, height: 640 });
     await ui.retryUntilPasses(async () => {
-      const [button, view] = await Promise.all([restore.boundingBox(), getView(page).boundingBox()]);
+      const [button, view] = await Promise.all([restore.boundingBox(), getSubtreeChanges(page).boundingBox()]);
       expect(button!.y + button!.height).toBeLessThanOrEqual(view!.y + view!.height);
     });
     await restore.click();
@@ -423,8 +496,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     expect(await readText(`${root}/vault`)).toBe('secret');
 
     await ui.navigateToNode(page, `${root}/vault`);
-    await ui.runPaletteCommand(page, 'Changes since');
+    await ui.selectNodeTab(page, 'History');
     await enterTime(page, sinceMs);
-    await getView(page).getByText(`Skipped the ${kind}, because it is incomplete.`).waitFor();
+    await getSubtreeChanges(page).getByText(`Skipped the ${kind}, because it is incomplete.`).waitFor();
   });
 });

@@ -14,6 +14,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { getActivityRows, getReview, openActivity, toggleReviewRow } from './support/activity.ts';
 import { captureScreenshot, captureScreenshotOnFailure } from './support/browser.ts';
 import { getClusterServerRow, openClusterView } from './support/cluster.ts';
+import { getTimeStrip, openHistory, reviewSnapshot } from './support/history.ts';
 import { openJourneyWindow, recordQuestions, type JourneyWindow } from './support/journey.ts';
 import {
   clickTreeRowMenuItem,
@@ -365,9 +366,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     await page.locator('.toast.info').getByRole('button', { name: 'Add name…' }).waitFor({ timeout: 60_000 });
     rig.link.configure({ roundTripMs: 100 });
     await waitForEditorFocus();
-    await click('Earlier snapshots');
-    await page.getByRole('menuitem', { name: 'Show snapshots' }).click();
-    await page.getByRole('button', { name: 'Restore…' }).first().waitFor();
+    await openHistory(page, '/config/orders');
+    await getTimeStrip(page).getByRole('button', { name: /Snapshot|points/ }).waitFor();
     await capture('list');
     await selectNodeTab(page, 'Data');
     await openActivity(page);
@@ -378,7 +378,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
 
   job('restore the snapshot', ['Restore /config/orders'], async () => {
     for (const path of [CRLF, ONE_LINE_JSON]) await other.setData(path, Buffer.from('a failed deployment'), -1);
-    await clickTreeRowMenuItem(page, '/config/orders', 'Restore snapshot…');
+    await reviewSnapshot(page, '/config/orders');
     await getReview(page).getByRole('button', { name: 'Restore 2 znodes' }).waitFor();
     await capture('review');
     await click('Restore 2 znodes', getReview(page));
@@ -387,7 +387,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
 
   test('a restore that deletes a znode needs the typed name', async () => {
     await other.create('/config/orders/extra', null);
-    await clickTreeRowMenuItem(page, '/config/orders', 'Restore snapshot…');
+    await reviewSnapshot(page, '/config/orders');
     await toggleReviewRow(page, 'extra');
     await getReview(page)
       .getByLabel(/to confirm/)

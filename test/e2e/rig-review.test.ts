@@ -14,6 +14,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { getDifferenceRow, getJobTab, getReview, toggleReviewOption, toggleReviewRow } from './support/activity.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import { captureScreenshotOnFailure, captureScreenshotVariants, openAppPage, type AppPage } from './support/browser.ts';
+import { reviewSnapshot } from './support/history.ts';
 import { clickTreeRowMenuItem, getToast, navigateToNode } from './support/workbench.ts';
 
 const APP = `${toDigestId(RIG_USERS.app)}:cdrwa`;
@@ -123,7 +124,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
     await clickTreeRowMenuItem(page, '/models', 'Take snapshot');
     await getToast(page, '/models').waitFor();
     for (const path of paths) await superuser.delete(path, -1);
-    await clickTreeRowMenuItem(page, '/models', 'Restore snapshot…');
+    await reviewSnapshot(page, '/models');
     await review.getByText(warning).waitFor();
     await captureScreenshotVariants(app, page, 'rig-review-heap');
     await toggleReviewRow(page, 'm0');
@@ -140,7 +141,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
     await clickTreeRowMenuItem(page, '/svc', 'Take snapshot');
     await page.getByText('It cannot restore the ACLs of 4 znodes').waitFor();
     await captureScreenshotVariants(app, page, 'rig-review-snapshot');
-    await clickTreeRowMenuItem(page, '/svc', 'Restore snapshot…');
+    await reviewSnapshot(page, '/svc');
     await review.getByText('Nothing visible differs, but not everything was compared').waitFor();
     await review.getByText('2 identical').waitFor();
     await review.getByText('4 could not be compared').waitFor();
@@ -151,7 +152,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
     await setAcl('/svc/opened', OPEN_ACL_TEXT);
     await superuser.setData('/svc/flag', Buffer.from('new'), -1);
     await setAcl('/svc/flag', `${OPERATOR}:cdrwa,world:anyone:r`);
-    await clickTreeRowMenuItem(page, '/svc', 'Restore snapshot…');
+    await reviewSnapshot(page, '/svc');
     await review.getByText('4 differences').waitFor();
     await getDifferenceRow(page, 'opened').getByText('ACL changed').waitFor();
     await getDifferenceRow(page, 'db/password').getByText('If selected: more permissive than its parent').waitFor();
@@ -182,7 +183,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
     await clickTreeRowMenuItem(page, '/part', 'Take snapshot');
     await page.getByText(/Saved a snapshot of .part.* 1 unreadable znode is missing/).waitFor();
     await create({ '/part/new': OPEN_ACL_TEXT });
-    await clickTreeRowMenuItem(page, '/part', 'Restore snapshot…');
+    await reviewSnapshot(page, '/part');
     await getDifferenceRow(page, 'new').getByText('Created').waitFor();
     await getDifferenceRow(page, 'vault').getByText('Not compared').waitFor();
     await captureScreenshotVariants(app, page, 'rig-review-partial');

@@ -14,6 +14,7 @@ import {
   openAppPage,
   type AppPage,
 } from './support/browser.ts';
+import { choosePoint, runPointAction } from './support/history.ts';
 import {
   createAndOpenConnection,
   navigateToNode,
@@ -170,7 +171,10 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'Sessions on a local ensemble',
     await other.delete('/shop/prices');
     await navigateToNode(page, '/shop/prices');
     await selectNodeTab(page, 'Data');
-    await getButton('Recover from transaction logs…').click();
+    await getButton('Show history').click();
+    await page.getByRole('list', { name: 'Versions of this znode' }).getByText('Deleted').waitFor();
+    await choosePoint(page, /^Logs/);
+    await runPointAction(page, 'Browse');
     await page.getByRole('table', { name: 'Znode history' }).getByText('Deleted').waitFor();
     await captureScreenshotVariants(app, page, 'recover-own-logs');
     await page.getByRole('tab', { name: /Local ensemble/ }).click();

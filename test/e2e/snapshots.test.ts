@@ -14,6 +14,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { getDifferenceRow, getJobTab, getReview, toggleReviewRow } from './support/activity.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
+import { choosePoint, getRestoreButton, getSnapshotRow, getSubtreeChanges, getTimeStrip, openBackups, openHistory, reviewSnapshot, runPointAction } from './support/history.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   clickTreeRowMenuItem,
@@ -22,16 +23,10 @@ import {
   navigateToNode,
   pasteIntoEditor,
   retryUntilPasses,
-  selectNodeTab,
   waitForEditorText,
 } from './support/workbench.ts';
 
 const OPEN = { perms: 31, scheme: 'world', id: 'anyone' };
-
-const getSnapshotRow = (page: Page, name: string) =>
-  page.getByRole('table', { name: 'Subtree snapshots' }).getByRole('row').filter({ hasText: name });
-const openBackups = (page: Page) =>
-  page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Backups' }).click();
 
 async function runAction(page: Page, snapshot: string, action: string): Promise<void> {
   await getSnapshotRow(page, snapshot).getByRole('button', { name: 'More actions' }).click();
@@ -82,7 +77,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await captureScreenshotVariants(app, page, 'snapshot-rows');
   });
 
-  test('a snapshot is restored from History in one transaction, never over a later change, and undone', async () => {
+  test('a snapshot is restored from Backups in one transaction, never over a later change, and undone', async () => {
     const { other } = suite;
     const saved = {
       'app.yaml': 'server:\n  port: 9090\npool:\n  size: 20\n',
@@ -104,12 +99,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await other.delete('/app/config/routes.xml');
     await other.create('/app/config/trial', 't');
     await other.setAcl('/app/config/shared', [{ ...OPEN, perms: 17 }]);
-    // A slow snapshot opens the tab of its job.
-    await navigateToNode(page, '/app/config');
-    await selectNodeTab(page, 'History');
-    await page.getByText('Restore the whole subtree: 1 snapshot').click();
+    await openBackups(page);
     await getSnapshotRow(page, 'Before release 4.2').getByText('5 znodes').waitFor();
-    await captureScreenshotVariants(app, page, 'snapshots-history');
     await getSnapshotRow(page, 'Before release 4.2').getByRole('button', { name: 'Restore…' }).click();
     const review = getReview(page);
     await review.getByText('5 differences').waitFor();
@@ -153,18 +144,18 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     const review = getReview(page);
     const banner = review.getByText(/1 unreadable znode is missing|The file lacks znodes/);
 
-    await clickTreeRowMenuItem(page, '/partial', 'Restore snapshot…');
+    await reviewSnapshot(page, '/partial');
     await getDifferenceRow(page, 'vault').getByText('Not compared').waitFor();
     await captureScreenshotVariants(app, page, 'snapshots-unreadable');
     expect(await banner.count()).toBe(0);
     await review.getByRole('button', { name: 'Cancel' }).click();
 
     await suite.other.delete('/partial/vault');
-    await clickTreeRowMenuItem(page, '/partial', 'Restore snapshot…');
+    await reviewSnapshot(page, '/partial');
     await banner.waitFor();
   });
 
-  test('a review omits ephemeral znodes, explains a newer znode, and lets a restore without a connection be cancelled', async () => {
+  test('History explains a newer znode, and a review omits ephemeral znodes and lets a restore without a connection be cancelled', async () => {
     const { other, server } = suite;
     await using proxy = await startFaultProxy({ port: server.clientPort });
     await create({ '/registry/routing': 'v1' });
@@ -176,10 +167,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await other.create('/registry/canary', 'c');
     const review = getReview(page);
     await navigateToNode(page, '/registry/canary');
-    await clickTreeRowMenuItem(page, '/registry/canary', 'Restore snapshot…');
-    await review.getByText('This snapshot does not contain /registry/canary').waitFor();
+    await openHistory(page, '/registry/canary');
+    await choosePoint(page, 'routes');
+    await getSubtreeChanges(page).getByText('This znode does not exist in the snapshot “routes”').waitFor();
 
-    await clickTreeRowMenuItem(page, '/registry', 'Restore snapshot…');
+    await reviewSnapshot(page, '/registry');
     await review.getByText('1 ephemeral znode skipped').waitFor();
     await review.getByText('If selected: does not exist').waitFor();
     expect(await review.getByRole('option').count()).toBe(2);
@@ -191,12 +183,13 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await job.getByText('Cancelled', { exact: true }).waitFor();
     expect(await read('/registry')).toMatchObject({ routing: 'v2' });
 
-    const firstReview = page.getByRole('tab', { name: 'Restore /registry/canary' });
-    await firstReview.waitFor();
+    await reviewSnapshot(page, '/registry');
+    const openReview = page.getByRole('tab', { name: 'Restore /registry', exact: true });
+    await openReview.waitFor();
     await openBackups(page);
     await runAction(page, 'routes', 'Delete…');
     await page.getByRole('button', { name: 'Delete snapshot' }).click();
-    await firstReview.waitFor({ state: 'detached' });
+    await openReview.waitFor({ state: 'detached' });
   });
 
   test('a port forward to a younger /app ends the write period, and its old snapshot needs a confirmation', async () => {
@@ -252,7 +245,16 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
       await nameNewSnapshot(page, name);
       await suite.other.set('/eu/conf/size', next);
     }
-    await clickTreeRowMenuItem(page, '/conf', 'Restore snapshot…');
+    await openHistory(page, '/conf');
+    await choosePoint(page, 'first');
+    await toggleReviewRow(page, 'size');
+    await runPointAction(page, 'Rename…');
+    await page.getByRole('dialog').getByLabel('Name').fill('first of two');
+    await page.keyboard.press('Enter');
+    await getTimeStrip(page).getByRole('button', { name: 'first of two' }).waitFor();
+    await getRestoreButton(page).click({ trial: true });
+
+    await reviewSnapshot(page, '/conf');
     await getReview(page).getByText('1 difference').waitFor();
     await getReview(page).getByRole('combobox', { name: 'Snapshot' }).click();
     await page.getByRole('option', { name: /^first/ }).click();

@@ -5,10 +5,11 @@
 
 import type { Browser, Locator, Page, PageScreenshotOptions } from 'playwright-core';
 import { afterAll, beforeAll, test } from 'vitest';
-import { getReview } from '../e2e/support/activity.ts';
+import { toggleReviewRow } from '../e2e/support/activity.ts';
 import { startWebApp, type WebAppProcess } from '../e2e/support/app.ts';
 import { launchBrowser } from '../e2e/support/browser.ts';
 import { openClusterView } from '../e2e/support/cluster.ts';
+import { choosePoint, getRestoreButton, getSubtreeChanges, openHistory } from '../e2e/support/history.ts';
 import {
   expandTreeRow,
   getToast,
@@ -28,7 +29,7 @@ import { IDLE_CALLBACK_POLYFILL, saveScreenshot, type SheetWindow } from './capt
 /** A picture of the editor area is then about as wide as a README on GitHub, so its text keeps its size. */
 const WINDOW = { width: 1200, height: 680 };
 const TREE_WIDTH_PX = 250;
-const REVIEW_HEIGHT_PX = 520;
+const HISTORY_WINDOW_HEIGHT_PX = 760;
 /** The time for a view to redraw after its language has changed. */
 const REDRAW_MS = 700;
 const DATABASE = '/config/app/database.properties';
@@ -110,28 +111,9 @@ test('ensemble', async () => {
 });
 
 test('history', async () => {
-  const versions = page.getByRole('list', { name: 'Versions of this znode' }).getByRole('listitem');
-  await navigateToNode(page, DATABASE);
-  await selectNodeTab(page, 'History');
-  await waitForText('Created', versions);
-  await replaceInZnode(DATABASE, 'max = 20', 'max = 50');
-  await waitForText('Version 1', versions);
-  await replaceInZnode(DATABASE, 'max = 50', 'max = 80');
-  await selectNodeTab(page, 'Data');
-  await waitForEditorText(page, DATABASE, '80');
-  await pasteIntoEditor(page, DATABASE, (await other.get(DATABASE)).data.toString().replace('80', '8'));
-  await saveNodeValue(page, DATABASE);
-  await selectNodeTab(page, 'History');
-  await versions.getByText('Version 3').click();
-  await page.getByRole('region', { name: 'Version 3' }).getByRole('button', { name: 'Undo…' }).waitFor();
-  await page.mouse.move(0, 0);
-  await getToast(page, 'Saved').waitFor({ state: 'detached' });
-  await captureView('history', 475);
-});
-
-test('snapshot', async () => {
   await navigateToNode(page, '/config');
-  await clickButton('Snapshot');
+  await selectNodeTab(page, 'History');
+  await clickButton('Take snapshot');
   await clickButton('Add name…');
   await page.getByRole('dialog').getByLabel('Name').fill('release-4.2');
   await page.keyboard.press('Enter');
@@ -139,19 +121,22 @@ test('snapshot', async () => {
   await replaceInZnode('/config/app/logging.yaml', 'info', 'debug');
   await other.delete('/config/app/routes.xml');
   await other.create('/config/app/canary', 'true');
-  await navigateToNode(page, '/config');
-  await runPaletteCommand(page, 'Restore snapshot…');
-  const review = getReview(page);
-  await waitForText(/^Consistent at zxid 0x/, review);
-  await waitForText('Atomic', review);
-  await review.getByRole('option', { name: 'logging.yaml' }).click();
-  await waitForText('debug', review.locator('.view-lines'));
-  await page.mouse.move(0, 0);
 
-  // The footer is at the bottom of the view, so the window is made shorter instead of cropped.
-  const view = (await page.locator('.editor-group > .view').boundingBox())!;
-  await page.setViewportSize({ ...WINDOW, height: Math.round(WINDOW.height - view.height) + REVIEW_HEIGHT_PX });
-  await captureView('snapshot', REVIEW_HEIGHT_PX);
+  await navigateToNode(page, DATABASE);
+  await selectNodeTab(page, 'Data');
+  await waitForEditorText(page, DATABASE, 'max = 20');
+  await pasteIntoEditor(page, DATABASE, (await other.get(DATABASE)).data.toString().replace('max = 20', 'max = 2'));
+  await saveNodeValue(page, DATABASE);
+
+  await page.setViewportSize({ ...WINDOW, height: HISTORY_WINDOW_HEIGHT_PX });
+  await openHistory(page, '/config');
+  await choosePoint(page, 'release-4.2');
+  await toggleReviewRow(page, 'database.properties');
+  await getRestoreButton(page).click({ trial: true });
+  await waitForText('max', getSubtreeChanges(page).locator('.view-lines'));
+  await page.mouse.move(0, 0);
+  await getToast(page, 'Saved').waitFor({ state: 'detached' });
+  await captureView('history', HISTORY_WINDOW_HEIGHT_PX);
   await page.setViewportSize(WINDOW);
 });
 

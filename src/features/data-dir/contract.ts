@@ -211,12 +211,6 @@ export type RestoreRequest = v.InferOutput<typeof RestoreRequest>;
 const connectionRefFields = { connectionId: v.string() };
 
 export const dataDirCommands = {
-  /** Returns a data directory of a live connection's local ensemble and the znode's path in it, or null for any other. */
-  'dataDir.findOwnLogs': defineCommand(
-    'read',
-    v.object({ connectionId: v.string(), path: NodePathSchema }),
-    v.nullable(v.object({ file: v.string(), path: NodePathSchema })),
-  ),
   /** Summarizes the logs. Any log that is not yet indexed is indexed first, which emits `dataDir.progress`. */
   'dataDir.summary': defineCommand('read', ConnectionRefSchema, TxnLogSummary),
   'dataDir.skipped': defineCommand('read', ConnectionRefSchema, v.array(SkippedFile)),

@@ -166,7 +166,7 @@ export const TABLE_SCREENS = {
   liveChanges: {
     steps: [
       openNode(SETTINGS_PATH),
-      runCommand(text.compare.changesSince),
+      runCommand(text.command.nodeHistory),
       // The ensemble did not exist a week ago, so its logs are no evidence.
       clickRole('radio', '7 days'),
       showTable('liveChanges'),

@@ -2,6 +2,7 @@
 
 import { DatabaseBackup } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
+import { pointProviders } from '#app/history/view/extensions.ts';
 import { registerCommand } from '#app/shared/view/base/commands.ts';
 import { appStartHooks } from '#app/shared/view/base/start-hooks.ts';
 import { registerView } from '#app/shared/view/base/views.ts';
@@ -54,6 +55,12 @@ registerView('backups', {
 });
 
 backupViewOpeners.add((connectionId) => useWorkbenchStore().openView(connectionId, 'backups'));
+pointProviders.add({
+  getRevision() {
+    const { setupRevision, tasks } = useBackupStore();
+    return `${setupRevision} ${tasks.map(({ isRunning }) => isRunning).join()}`;
+  },
+});
 unlockBackupSlot.add(defineAsyncComponent(() => import('./UnlockArchiveButton.vue')));
 
 const OpenArchiveDialog = defineAsyncComponent(() => import('./OpenArchiveDialog.vue'));

@@ -20,10 +20,8 @@ import { summarizeTxnLogs, summarizeSessionChanges, buildActivityHistogram } fro
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
 import type { CommandHandlersFor, ServiceEventEmitFn } from '#app/shared/service/context.ts';
 import type { LocalEnsembleService } from '../../local-ensemble/service/local-ensemble-service.ts';
-import { prependChroot } from '../../sessions/service/client-registry.ts';
 import type { NodeSourceRegistry } from '#app/sources/service/source-registry.ts';
 import type { OpenedDataDir } from './open-data-dir.ts';
-import type { OwnLogsFinder } from './own-logs.ts';
 import { planRestoreFromDataDir } from './plan-restore.ts';
 import type { DataDirSourceProvider, DataDirSourceProviderDeps } from './data-dir-provider.ts';
 
@@ -45,7 +43,6 @@ export interface DataDirDeps {
   readonly sources: NodeSourceRegistry;
   readonly connections: ConnectionsService;
   readonly localEnsembles: LocalEnsembleService;
-  readonly findOwnLogs: OwnLogsFinder;
   readonly tasks: TaskManager;
   readonly emit: ServiceEventEmitFn;
 }
@@ -108,11 +105,6 @@ export function createDataDirHandlers(deps: DataDirDeps): CommandHandlersFor<key
         { connectionId: targetId, client: connections.get(targetId).client },
         call,
       ),
-    async 'dataDir.findOwnLogs'({ connectionId, path }, { signal }) {
-      const connection = connections.get(connectionId);
-      const file = await deps.findOwnLogs(connection, signal);
-      return file === null ? null : { file, path: prependChroot(path, connection.client.chroot) };
-    },
     ...createNewDataDirHandlers(deps, provider, getOpenDataDir),
   };
 }

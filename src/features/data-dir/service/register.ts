@@ -36,7 +36,6 @@ export function createDataDirFeature(dataDisk: DataDirFileSystem | undefined): B
         ...app,
         ports,
         provider,
-        findOwnLogs,
         localEnsembles: app.registry.get(LOCAL_ENSEMBLE_SERVICE_KEY),
       });
     },

@@ -4,7 +4,7 @@ import { tryOnScopeDispose } from '@vueuse/core';
 import { computed } from 'vue';
 import type { CommandParams } from '#app/shared/contract/contract.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
-import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts';
+import { getBackend } from '#app/shared/view/stores/backend.ts';
 import type { PointList } from '../../contract/points.ts';
 
 /** The logs may have to be indexed, and the other points must not wait for that. */
@@ -31,10 +31,9 @@ export function useHistoryPoints(connectionId: string, path: string) {
   };
 }
 
-/** Calls the listener, until the current scope ends, whenever a source may have been added or forgotten. */
+/** Calls the listener, until the current scope ends, whenever a source has been added or forgotten. */
 export function onSourcesChanged(listener: () => void): void {
   tryOnScopeDispose(getBackend().on('history.sourcesChanged', listener));
-  tryOnScopeDispose(onHostReconnect(listener));
 }
 
 export const addHistorySource = (params: CommandParams<'history.addSource'>, signal: AbortSignal) =>

@@ -42,7 +42,7 @@ describe('commands', () => {
       'refreshBranch readNewest searchBelow spaceBelow',
       'createChild renameNode watchNode deleteNode',
       'cutNodes copyNodes pasteNodes duplicateNodes undoLastWrite',
-      'changesSince snapshotNode restoreSnapshot showSnapshots keepHistory exportNode importNode copyNode moveNode compareNode reportAccess setAclBelow editQuota asConfiguration subtreeHistory',
+      'nodeHistory snapshotNode exportNode importNode copyNode moveNode compareNode reportAccess setAclBelow editQuota asConfiguration',
       'copyPath copyName',
       'collapseAll',
     ]);

@@ -133,6 +133,11 @@ describe('searching the palette', () => {
     expect(listPaletteEntries([], connection).find(({ command }) => command === id)?.unavailableReason).toBe(reason);
   });
 
+  test.each(['changes since', 'restore snapshot', 'show snapshots', 'keep history', 'my changes', '恢复快照'])(
+    'the former command "%s" finds History',
+    (query) => expect(search(query, ['nodeHistory'])[0]?.command).toBe('nodeHistory'),
+  );
+
   test('an unavailable command is listed only for a query, after available ones, and is never preselected', () => {
     expect(search('', ['openFile']).map(({ command }) => command)).toEqual(['openFile']);
     // The first two commands match by their titles, and the others by their keywords.
@@ -141,7 +146,6 @@ describe('searching the palette', () => {
       'openBackupArchive',
       'openFile',
       'exportNode',
-      'keepHistory',
     ]);
     expect(getInitialPaletteIndex(search('backup', []))).toBe(-1);
   });

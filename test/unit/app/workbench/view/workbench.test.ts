@@ -418,6 +418,9 @@ describe('the stored layout', () => {
       expect(load({ tabs: [tab] }).tabs).toEqual([tab]),
     );
 
+    test('drops a tab of Changes since, and keeps the others', () =>
+      expect(load({ tabs: ['/a', 'compare:changes-/a'] }).tabs).toEqual(['/a']));
+
     test.each(['requests', 'console', 'practice'])('keeps the panel %s', (panel) =>
       expect(load({ panel })).toMatchObject({ panel, panelOpen: true }),
     );
