@@ -8,6 +8,7 @@ import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { SubtreeSnapshot } from '../contract.ts';
+import { placeSnapshot, toSnapshotSide } from './snapshot-jobs.ts';
 import { useSnapshotsStore } from './store.ts';
 import { useSnapshotActions } from './use-snapshot-actions.ts';
 
@@ -29,7 +30,8 @@ async function createCopy(signal: AbortSignal): Promise<false> {
 }
 
 function start(): void {
-  actions.openInLocalEnsemble(redact.value && copy.value !== null ? { ...snapshot, file: copy.value.file } : snapshot);
+  const { file } = (redact.value && copy.value) || snapshot;
+  actions.openInLocalEnsemble({ ...toSnapshotSide(snapshot, ''), file }, placeSnapshot(snapshot, '').path);
 }
 </script>
 

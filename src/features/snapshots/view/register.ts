@@ -4,17 +4,16 @@ import { Camera } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { storedSideProviders } from '#app/compare/view/extensions.ts';
 import { reviewNoticeSlot, reviewSourceSlot, type ReviewSlotProps } from '#app/compare/view/review/extensions.ts';
-import { pointProviders, type PointContext } from '#app/history/view/extensions.ts';
+import { pointProviders } from '#app/history/view/extensions.ts';
 import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
 import { registerNodeCommand, type ZnodeCommandTarget } from '#app/shared/view/base/commands.ts';
-import type { MenuAction } from '#app/shared/view/components/base/menu-item.ts';
-import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { registerDialog } from '#app/shared/view/stores/dialogs.ts';
 import { historyButtonExtensions } from '#app/znodes/view/extensions.ts';
 import { backupSectionSlot } from '../../backup/view/extensions.ts';
 import { useActivityStore } from '#app/jobs/view/stores/activity.ts';
 import { writeGuards, type WriteScope } from '#app/shared/view/stores/write-guards.ts';
 import type { SubtreeSnapshot } from '../contract.ts';
+import { listPointActions, loadActions } from './point-actions.ts';
 import { describeProgress, findRunningSnapshots } from './running-snapshots.ts';
 import { useSnapshotsStore } from './store.ts';
 import { registerMessages } from '#app/shared/view/i18n/messages.ts';
@@ -38,6 +37,7 @@ declare module '#app/shared/view/stores/dialogs.ts' {
   interface Dialogs {
     nameSnapshot: { readonly id: string; readonly name: string };
     deleteSnapshot: { readonly snapshot: SubtreeSnapshot };
+    openExportLocally: { readonly file: string; readonly below: string; readonly path: string };
     openSnapshotLocally: { readonly snapshot: SubtreeSnapshot };
     waitForSnapshot: {
       readonly connectionId: string;
@@ -50,8 +50,6 @@ declare module '#app/shared/view/stores/dialogs.ts' {
 
 const NameSnapshotDialog = defineAsyncComponent(() => import('./NameSnapshotDialog.vue'));
 const WaitForSnapshotDialog = defineAsyncComponent(() => import('./WaitForSnapshotDialog.vue'));
-const loadActions = async () => (await import('./use-snapshot-actions.ts')).useSnapshotActions();
-type SnapshotActions = Awaited<ReturnType<typeof loadActions>>;
 const when = ({ work: { from } }: ReviewSlotProps): boolean => from.kind === 'file' && from.snapshot !== undefined;
 
 registerDialog('nameSnapshot', NameSnapshotDialog);
@@ -62,6 +60,10 @@ registerDialog(
 registerDialog(
   'deleteSnapshot',
   defineAsyncComponent(() => import('./DeleteSnapshotDialog.vue')),
+);
+registerDialog(
+  'openExportLocally',
+  defineAsyncComponent(() => import('./OpenExportLocallyDialog.vue')),
 );
 registerDialog('waitForSnapshot', WaitForSnapshotDialog);
 // A snapshot that holds the new value could not undo the change for which the user has taken it.
@@ -82,24 +84,6 @@ reviewNoticeSlot.add(
   defineAsyncComponent(() => import('./SnapshotOriginNotice.vue')),
   { when },
 );
-
-function listPointActions({ point, path }: PointContext): MenuAction[] {
-  const snapshot = useSnapshotsStore().all.find(({ id }) => id === point.snapshotId);
-  if (snapshot === undefined) return [];
-
-  const item = (id: keyof typeof snapshotsMessages.actions, run: (actions: SnapshotActions) => void): MenuAction => ({
-    id,
-    label: useText().t(`snapshots.actions.${id}`),
-    run: () => void loadActions().then(run),
-  });
-  return [
-    item('browse', (actions) => actions.browse(snapshot, path)),
-    item('rehearse', (actions) => actions.offerLocalEnsemble(snapshot)),
-    item('save', (actions) => actions.save(snapshot)),
-    item('rename', (actions) => actions.rename(snapshot)),
-    { ...item('delete', (actions) => actions.offerRemoval(snapshot)), danger: true },
-  ];
-}
 
 pointProviders.add({ getRevision: () => useSnapshotsStore().all, listActions: listPointActions });
 

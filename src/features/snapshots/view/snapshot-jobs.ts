@@ -1,11 +1,13 @@
 /** Builds the jobs that read a snapshot. */
 
-import type { ReviewableJobSpec } from '#app/jobs/contract/jobs.ts';
+import type { ReviewableJobSpec, TransferSourceOrTarget } from '#app/jobs/contract/jobs.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import { toAbsolutePath, toRelativePath } from '#core/model/relative-path.ts';
 import type { SubtreeSnapshot } from '../contract.ts';
+
+export type ExportSide = Extract<TransferSourceOrTarget, { kind: 'file' }>;
 
 export function formatSnapshotLabel({ name, atMs }: SubtreeSnapshot, time = useFormat().dateTime(atMs)): string {
   const { t } = useText();
@@ -32,12 +34,11 @@ export const toSnapshotSide = (snapshot: SubtreeSnapshot, below: string) =>
   ({ kind: 'file', file: snapshot.file, below, snapshot: formatSnapshotLabel(snapshot) }) as const;
 
 export function buildRestoreJob(
-  snapshot: SubtreeSnapshot,
-  below: string,
+  from: ExportSide,
   to: { readonly connectionId: string; readonly path: string },
 ): ReviewableJobSpec {
   const options = { policy: 'overwrite', removeExtra: true, only: null, acl: true, ephemerals: false } as const;
-  return { kind: 'write', from: toSnapshotSide(snapshot, below), ...to, ...options };
+  return { kind: 'write', from, ...to, ...options };
 }
 
 export const findSnapshotOfJob = (snapshots: readonly SubtreeSnapshot[], { from }: ReviewableJobSpec) =>

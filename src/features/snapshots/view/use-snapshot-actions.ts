@@ -19,7 +19,7 @@ import { listAcceptedHazards } from '#core/model/hazards.ts';
 import { toRelativePath } from '#core/model/relative-path.ts';
 import { DEFAULT_LOCAL_ENSEMBLE_OPTIONS, useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
 import type { SubtreeSnapshot } from '../contract.ts';
-import { buildRestoreJob, canRestoreAt, placeSnapshot, toSnapshotSide } from './snapshot-jobs.ts';
+import { buildRestoreJob, canRestoreAt, placeSnapshot, toSnapshotSide, type ExportSide } from './snapshot-jobs.ts';
 import { startingSnapshots } from './running-snapshots.ts';
 import { useSnapshotsStore } from './store.ts';
 
@@ -32,7 +32,7 @@ function locate(snapshot: SubtreeSnapshot, connectionId: string) {
 
 function restore(snapshot: SubtreeSnapshot, connectionId: string): void {
   const { below, to } = locate(snapshot, connectionId);
-  useReviewsStore().open({ work: buildRestoreJob(snapshot, below, to) });
+  useReviewsStore().open({ work: buildRestoreJob(toSnapshotSide(snapshot, below), to) });
 }
 
 /** Lists the connection's own snapshots that have a path, newest first. */
@@ -107,8 +107,8 @@ async function save({ id, file: own }: SubtreeSnapshot): Promise<void> {
   useToastsStore().show([t('snapshots.saved', { file: saved }), ...notes].join(t('common.sentences')));
 }
 
-/** Starts an empty local ensemble, and restores the snapshot at the path that it had on its servers. */
-async function openInLocalEnsemble(snapshot: SubtreeSnapshot): Promise<void> {
+/** Starts an empty local ensemble, and restores an export at `path`, which it had on its servers. */
+async function openInLocalEnsemble(from: ExportSide, path: string): Promise<void> {
   const toasts = useToastsStore();
   const toastId = toasts.showSticky(useText().t('snapshots.startingEnsemble'));
   const { profileId } = await useLocalEnsemblesStore()
@@ -118,12 +118,11 @@ async function openInLocalEnsemble(snapshot: SubtreeSnapshot): Promise<void> {
   const { connectionId } = await useConnectionsStore().open(profileId, true);
   useWorkbenchStore().show(connectionId);
 
-  const { path } = placeSnapshot(snapshot, '');
   const parent = getParentPath(path) ?? '/';
   const empty = { kind: 'persistent', data: new Uint8Array(0), acl: null, ttlMs: null } as const;
   if (parent !== '/') await useZnodeOperationsStore().create({ connectionId, path: parent, ...empty, parents: true });
 
-  const work = buildRestoreJob(snapshot, '', { connectionId, path });
+  const work = buildRestoreJob(from, { connectionId, path });
   // The ensemble is new and local, so the snapshot's ACLs open nothing that was protected.
   const accepts = listAcceptedHazards(['--accept-acl']);
   const job = await waitForQuickJob(await useJobsStore().startWriteJob(work, null, null, { accepts }));

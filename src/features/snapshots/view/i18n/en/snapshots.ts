@@ -51,6 +51,7 @@ export const snapshotsMessages = {
   saved: 'Saved {file}',
   local: {
     text: 'Starts a new ensemble on this machine with the snapshot of {path} from {name}.',
+    exportText: 'Starts a new ensemble on this machine with {path} from {file}. It gets the file’s passwords and ACLs.',
     exactHint: 'If this is off, the ensemble gets the real passwords, and the snapshot’s ACLs may lock you out.',
     submit: 'Start ensemble',
     redact: 'Replace secrets',

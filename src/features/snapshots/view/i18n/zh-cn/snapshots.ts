@@ -54,6 +54,7 @@ export const snapshotsMessages: TranslationOf<typeof en.snapshotsMessages> = {
   saved: '已保存 {file}',
   local: {
     text: '在本机启动一个新集群，并载入来自 {name} 的 {path} 快照。',
+    exportText: '在本机启动一个新集群，其中包含 {file} 中的 {path}。文件中的密码和 ACL 会原样写入。',
     exactHint: '若不勾选，集群将包含真实的密码，快照中的 ACL 也可能使你无法访问。',
     submit: '启动集群',
     redact: '替换敏感信息',
