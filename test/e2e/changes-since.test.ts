@@ -387,8 +387,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     expect(chosen.map(({ origin }) => origin.kind)).toEqual(['snapshot', 'backup', 'dataDir']);
     for (const evidence of chosen) expect(await compare(api, connectionId, path, evidence)).toEqual(differences);
 
-    const source = { file: logs!.file, afterZxid: logs!.zxid! };
-    const { logged } = await api.call('history.listAuthors', { connectionId, path, sinceMs, logs: source });
+    const { logged } = await api.call('history.listAuthors', { connectionId, path, sinceMs });
     const sessions = new Map(logged.map((znode) => [znode.path, znode.latest.at(-1)?.session]));
     expect(new Set(Object.keys(differences).map((name) => sessions.get(name)))).toEqual(
       new Set([suite.other.sessionId]),

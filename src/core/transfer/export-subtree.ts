@@ -46,7 +46,10 @@ function listCandidates({ source, root, changes, deletion }: ExportOrigin, place
 }
 
 /** The window records the name of its connection, which does not reveal the chroot. */
-function listPossibleChroots(source: string, { name, chroot }: LivePlace): string[] {
+export function listPossibleChroots(
+  source: string,
+  { name, chroot }: { name: string | null; chroot: string },
+): string[] {
   if (source === name) return [chroot];
 
   const match = CONNECT_STRING.exec(source);

@@ -32,6 +32,10 @@ export function createNodeExportFiles(
     input: createFileExportInput,
     output: (options) =>
       (options.format === 'dir' ? createFolderExportOutput : createFileExportOutput)({ ...options, trash }),
+    async describe(file) {
+      const stats = await stat(file).catch(() => null);
+      return stats?.isFile() || stats?.isDirectory() ? { bytes: stats.size, modifiedMs: stats.mtimeMs } : null;
+    },
     async list() {
       const names = await readdir(folder).catch((error: unknown) => {
         if (getSystemErrorCode(error) === 'ENOENT') return [];

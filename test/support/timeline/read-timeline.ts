@@ -1,13 +1,13 @@
 /** Reads a znode's timeline through the backend's calls, as the History tab does. */
 
-import { TIMELINE_SOURCES, type TimelinePage } from '#app/history/contract/timeline.ts';
+import { HISTORY_SOURCES, type TimelinePage } from '#app/history/contract/timeline.ts';
 import { mergeTimeline } from '#app/history/core/merge-timeline.ts';
 import type { InteropTestApp } from '../../interop/services/app.ts';
 
 export async function readTimeline(
   app: Pick<InteropTestApp, 'call'>,
   znode: { readonly connectionId: string; readonly path: string },
-  { sources = [...TIMELINE_SOURCES], maxPages = Infinity } = {},
+  { sources = [...HISTORY_SOURCES], maxPages = Infinity } = {},
 ) {
   const pages: TimelinePage[] = [];
   let before: bigint | undefined;

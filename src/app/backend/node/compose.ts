@@ -16,6 +16,7 @@ import { toFileError } from '#platform/files/file-error.ts';
 import { localHomeDirectoryAccess } from '#platform/files/home-folder.ts';
 import { createArchivedChanges } from '../../history/node/archived-changes.ts';
 import { openCommandHistories, openWindowHistory } from '../../history/node/history-folders.ts';
+import { openKnownFilesLog } from '../../history/node/known-files.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
 import { createNodeJsKerberosAdapter } from '#platform/kerberos/node-kerberos.ts';
 import { isInContainer } from '#platform/runtime/container.ts';
@@ -262,6 +263,7 @@ function createPorts({
       files: createNodeExportFiles(getExportFolder(), new Trash(dataDirectory), chooseFile),
       jobs: createLogFolderOnDisk(join(dataDirectory, 'jobs')),
       history: openWindowHistory(dataDirectory),
+      knownFiles: openKnownFilesLog(dataDirectory),
       listOtherHistories: () => openCommandHistories(dataDirectory),
       archivedChanges: createArchivedChanges(dataDirectory),
     },

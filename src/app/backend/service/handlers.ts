@@ -22,8 +22,10 @@ import type { ConnectionsService } from '../../connections/service/connections-s
 import type { CommandHandlersFor, ServiceEventEmitFn } from '../../shared/service/context.ts';
 import { createHistoryHandlers } from '../../activity/service/history-handlers.ts';
 import type { UndoJournal } from '../../history/service/journal.ts';
-import { createEvidenceHandlers, type EvidenceDeps } from '../../history/service/evidence-handlers.ts';
-import { createTimelineHandlers, type TimelineDeps } from '../../history/service/timeline-handlers.ts';
+import { createEvidenceHandlers } from '../../history/service/evidence-handlers.ts';
+import type { HistoryDeps } from '../../history/service/history-source.ts';
+import { createPointHandlers } from '../../history/service/point-handlers.ts';
+import { createTimelineHandlers } from '../../history/service/timeline-handlers.ts';
 import { createDeletionService } from '../../znodes/service/deletion-service.ts';
 import { createDraftHandlers } from '../../znodes/service/draft-handlers.ts';
 import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
@@ -70,8 +72,8 @@ export interface BackendHandlerDeps {
   readonly windows: WindowConnections;
   readonly sources: NodeSourceRegistry;
   readonly journal: UndoJournal;
-  readonly timelineSources: TimelineDeps['timelineSources'];
-  readonly evidenceSources: EvidenceDeps['evidenceSources'];
+  readonly historySources: HistoryDeps['historySources'];
+  readonly knownFiles: HistoryDeps['knownFiles'];
   readonly writer: ChangeWriter;
   readonly transfers: JobService;
   readonly cluster: ClusterService;
@@ -113,6 +115,7 @@ export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<
     ...createJobHandlers(deps.transfers, connections, sources, ports),
     ...createHistoryHandlers(deps),
     ...createTimelineHandlers(deps),
+    ...createPointHandlers(deps),
     ...createEvidenceHandlers(deps, (file, zxid) => deps.sources.files.keptTree.choose(file, zxid)),
     // The handlers that query the ensemble's servers.
     ...createClusterHandlers(deps.cluster),

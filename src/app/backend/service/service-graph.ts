@@ -13,6 +13,10 @@ import { createClusterService } from '../../ensemble/service/cluster-service.ts'
 import { createConnectionsService } from '../../connections/service/connections-service.ts';
 import type { ServiceEvent, ServiceEventEmitFn } from '../../shared/service/context.ts';
 import type { BackendHandlerDeps } from './handlers.ts';
+import { createExportSource } from '../../history/service/export-source.ts';
+import { KnownFiles } from '../../history/service/known-files.ts';
+import { createJournalSource, observedSource } from '../../history/service/own-sources.ts';
+import { resolveEnteredPath } from '../../shared/service/entered-path.ts';
 import { UndoJournal } from '../../history/service/journal.ts';
 import type { MonitoringCommandSender, PlatformAdapters } from '../../shared/service/ports.ts';
 import { RecentSshLogins } from '../../connections/service/testing/recent-ssh-logins.ts';
@@ -89,7 +93,7 @@ export function createServiceGraph(ports: PlatformAdapters, events: Emitter<Serv
   const sources = new NodeSourceRegistry({ ...identityDeps, ports, connections, emit });
   hooks.onShutdown('afterConnections', () => Promise.resolve(sources.files.keptTree.release()));
   const registry = new ServiceRegistry();
-  const extensions = { hooks, registry, timelineSources: new Map(), evidenceSources: [] };
+  const extensions = { hooks, registry, ...createHistorySources(ports, journal, emit, events) };
   const sharing = createSharedProfiles(ports.openStore('shared-connections'), notices, emit, ports.configuredProfiles);
   const windows = new WindowConnections(ports.clock, connections, ports.app.isViewer === true);
 
@@ -106,6 +110,35 @@ export function createServiceGraph(ports: PlatformAdapters, events: Emitter<Serv
     cluster,
     events,
   };
+}
+
+/** Creates the shell's own sources of history, and records each export of the window as one. */
+function createHistorySources(
+  { transfer, logger }: PlatformAdapters,
+  journal: UndoJournal,
+  emit: ServiceEventEmitFn,
+  events: Emitter<ServiceEvent>,
+): Pick<SharedBackendServices, 'historySources' | 'knownFiles'> {
+  const onChanged = (): void => emit('history.sourcesChanged', null);
+  const knownFiles = new KnownFiles({ ...transfer, log: transfer.knownFiles, onChanged });
+
+  events.on(({ name, payload }) => {
+    if (name !== 'jobs.changed' || payload.state !== 'done' || payload.dryRun) return;
+    const { work, targets } = payload;
+    if (work.kind !== 'export' || (work.isSnapshot ?? work.from ?? work.format) !== undefined) return;
+
+    const target = targets?.[work.connectionId];
+    if (target === undefined) return;
+    knownFiles
+      .recordExport(resolveEnteredPath(transfer.files, work.file), target)
+      .catch((error: unknown) => logger.log('error', 'cannot record an export', { error }));
+  });
+
+  const historySources: SharedBackendServices['historySources'] = new Map();
+  historySources.set('observed', observedSource);
+  historySources.set('journal', createJournalSource(journal));
+  historySources.set('exports', createExportSource(transfer, knownFiles));
+  return { historySources, knownFiles };
 }
 
 /** Returns the subtrees in which the app has finished writing. A job can write without an entry in the history. */

@@ -63,6 +63,7 @@ function createViewerPorts(
     list: deny,
     bytes: deny,
     exists: deny,
+    describe: deny,
     isAbsolute: deny,
     expandHome: deny,
     choose: deny,
@@ -87,7 +88,7 @@ function createViewerPorts(
       set: deny,
       remove: ignore,
     },
-    transfer: { tools: ports.transfer.tools, files, jobs: folder, history: folder },
+    transfer: { tools: ports.transfer.tools, files, jobs: folder, history: folder, knownFiles: folder.log('') },
     ...(openRoute && {
       openRoute: ({ name, access, secrets }) =>
         openRoute({ name, access, secrets, localEnsembleDirectory: localDirectories.get(name) }),

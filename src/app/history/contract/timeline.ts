@@ -12,8 +12,9 @@ import {
   StatSchema,
 } from '../../shared/contract/shapes.ts';
 
-export const TIMELINE_SOURCES = ['observed', 'journal', 'snapshots', 'logs'] as const;
-export type TimelineSourceName = (typeof TIMELINE_SOURCES)[number];
+/** `backups` has the backups that consist of single states. A backup of transaction logs belongs to `logs`. */
+export const HISTORY_SOURCES = ['observed', 'journal', 'snapshots', 'exports', 'backups', 'logs'] as const;
+export type HistorySourceName = (typeof HISTORY_SOURCES)[number];
 
 /** The most bytes of znode data that one reply contains, apart from its last value. */
 export const MAX_TIMELINE_PAGE_BYTES = 16 * 1_024 * 1_024;
@@ -22,7 +23,7 @@ export const ZnodeChangeKindSchema = v.picklist(['create', 'setData', 'setAcl', 
 export type ZnodeChangeKind = v.InferOutput<typeof ZnodeChangeKindSchema>;
 
 export const TimelineOriginSchema = v.object({
-  kind: v.picklist(['write', 'window', 'watch', 'journal', 'snapshot', 'backup', 'dataDir']),
+  kind: v.picklist(['write', 'window', 'watch', 'journal', 'snapshot', 'export', 'backup', 'dataDir']),
   /** The name of the snapshot, or the path of the files. */
   name: v.optional(v.string()),
 });
@@ -140,7 +141,7 @@ export const timelineCommands = {
     v.object({
       connectionId: v.string(),
       path: NodePathSchema,
-      source: v.picklist(TIMELINE_SOURCES),
+      source: v.picklist(HISTORY_SOURCES),
       before: v.optional(Int64Schema),
     }),
     PageSchema,

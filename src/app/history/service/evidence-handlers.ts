@@ -1,94 +1,88 @@
-/** Handles the calls behind "Changes since". Features provide the logs, the snapshots and the backups. */
+/** Handles the calls behind a subtree's changes since a time. One source is the base, and all others add to it. */
 
-import { MS_PER_HOUR } from '#core/base/units.ts';
-import { ErrorCode } from '#core/model/error-code.ts';
-import { KeeperError, UsageError } from '#core/model/errors.ts';
-import { toRelativePath } from '#core/model/relative-path.ts';
-import { isInSubtree } from '#core/model/znode-path.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
-import { throwIfCancelled } from '#core/tasks/cancel.ts';
-import { isOtherTarget } from '../../connections/contract/target.ts';
+import { getStatIfReadable } from '#core/client/znode-existence.ts';
+import { toAbsolutePath } from '#core/model/relative-path.ts';
+import { TimeSlicer } from '#core/tasks/time-slicer.ts';
 import type { CommandHandlersFor } from '../../shared/service/context.ts';
-import { MAX_LISTED_AUTHORS, type evidenceCommands, type OwnWrite } from '../contract/evidence.ts';
-import { operationAffectsPath } from '../contract/history.ts';
-import { isOnConnection } from '../core/changes.ts';
-import { chooseEvidence, type EvidenceSource } from './evidence-source.ts';
-import type { UndoJournal } from './journal.ts';
-import type { TimelineDeps } from './timeline-handlers.ts';
-import type { TimelineQuery } from './timeline-source.ts';
+import type { Evidence, EvidenceChoice, evidenceCommands, SettingTime } from '../contract/evidence.ts';
+import { dateSettings } from './date-settings.ts';
+import { findDeletedZnodes } from './former-znodes.ts';
+import { createQueryRunner, isPartialState } from './history-source.ts';
+import type { EvidenceOffer, HistoryDeps, HistorySource, SubtreeQuery } from './history-source.ts';
 
-/** An operation has the time at which it began, so a job may have written after it. */
-const OPERATION_SLACK_MS = MS_PER_HOUR;
+/** Prefers the point that the user has chosen, then logs, and then the nearest complete state. */
+function chooseEvidence(offers: readonly EvidenceOffer[], pointId: string | undefined): EvidenceChoice {
+  const found = offers.flatMap((offer) => offer.found).sort((a, b) => b.confirmedMs - a.confirmedMs);
+  const preferences: ((evidence: Evidence) => boolean)[] = [
+    (each) => each.pointId === pointId,
+    ({ kind }) => kind === 'logs',
+    (each) => !isPartialState(each),
+  ];
+  const [evidence = null] = [...preferences.flatMap((isPreferred) => found.filter(isPreferred)), ...found];
 
-export interface EvidenceDeps extends Pick<TimelineDeps, 'connections' | 'journal' | 'tasks'> {
-  /** The extension point at which features add their sources. */
-  readonly evidenceSources: EvidenceSource[];
-}
-
-async function listOwnWrites(journal: UndoJournal, { connection, path, signal }: TimelineQuery, sinceMs: number) {
-  const { profile, target } = connection;
-  const writes: OwnWrite[] = [];
-  for (const operation of await journal.listAll()) {
-    const { operationId, atMs, state } = operation;
-    if (atMs < sinceMs - OPERATION_SLACK_MS || !operationAffectsPath(operation, path, true)) continue;
-    if (!isOnConnection(operation, { profileId: profile.id, target }) || isOtherTarget(operation.target, target))
-      continue;
-
-    const isUnconfirmed = state === 'kept';
-    try {
-      for await (const { path: written, action, stat } of journal.entries(operationId)) {
-        throwIfCancelled(signal);
-        if (writes.length === MAX_LISTED_AUTHORS) return writes;
-        if (!isInSubtree(written, path)) continue;
-
-        const replacedVersion = action === 'setAcl' ? stat.aversion : stat.version;
-        const replaced = { czxid: stat.czxid, replacedVersion, replacedMs: Number(stat.mtime) };
-        writes.push({ path: toRelativePath(path, written), change: action, ...replaced, atMs, isUnconfirmed });
-      }
-    } catch (error) {
-      // The changes of a damaged record only lack their label.
-      if (!(error instanceof UsageError)) throw error;
-    }
-  }
-  return writes;
+  const notes = offers.flatMap(({ skipped }) => skipped);
+  const distinct = new Map(notes.map((note) => [`${note.kind} ${note.origin.kind} ${note.origin.name}`, note]));
+  const [laterMs = null] = offers.flatMap((offer) => offer.laterMs ?? []).sort((a, b) => a - b);
+  const isBest = evidence !== null && (evidence.kind === 'logs' || evidence.pointId === pointId);
+  return { evidence, skipped: isBest ? [] : [...distinct.values()], laterMs };
 }
 
 /** @param keepTree Prepares for the many reads of the chosen state. */
 export function createEvidenceHandlers(
-  { connections, journal, tasks, evidenceSources }: EvidenceDeps,
+  deps: HistoryDeps,
   keepTree: (file: string, zxid: bigint) => void,
 ): CommandHandlersFor<keyof typeof evidenceCommands> {
+  const runQuery = createQueryRunner(deps);
+  const listSources = (): HistorySource[] => [...deps.historySources.values()];
+
+  async function askAll<T>(ask: (source: HistorySource) => Promise<T> | undefined): Promise<T[]> {
+    return Promise.all(listSources().flatMap((source) => ask(source) ?? []));
+  }
+
   function run<T>(
-    connectionId: string,
-    path: string,
+    request: { readonly connectionId: string; readonly path: string; readonly sinceMs: number },
     signal: CancelSignal,
-    work: (query: TimelineQuery) => Promise<T>,
-  ) {
-    const connection = connections.get(connectionId);
-    return tasks.run({ title: null, connectionId, signal }, (task) =>
-      work({ connection, path, before: undefined, signal: task.signal, onProgress: task.setProgress }),
-    );
+    work: (query: SubtreeQuery) => Promise<T>,
+  ): Promise<T> {
+    return runQuery(request, signal, async (query) => {
+      const { client, binding } = query.connection;
+      const root = (await getStatIfReadable(client, query.path, { signal: query.signal })) ?? null;
+      await binding.waitForCheck(query.signal);
+      return work({ ...query, sinceMs: request.sinceMs, root });
+    });
   }
 
   return {
-    'history.findEvidence': ({ connectionId, path, sinceMs }, call) =>
-      run(connectionId, path, call.signal, async (query) => {
-        const { connection, signal } = query;
-        const { stat: root } = await connection.client.exists(path, { signal });
-        if (root === null) throw new KeeperError(ErrorCode.NoNode, path);
-        await connection.binding.waitForCheck(signal);
-
-        const choice = chooseEvidence(
-          await Promise.all(evidenceSources.map((source) => source.find({ ...query, sinceMs, root }))),
-        );
+    'history.findEvidence': ({ pointId, without = [], ...request }, call) =>
+      run(request, call.signal, async (query) => {
+        const offers = await askAll((source) => source.findState?.({ ...query, pointId, without }));
+        const choice = chooseEvidence(offers, pointId);
         if (choice.evidence?.zxid !== undefined) keepTree(choice.evidence.file, choice.evidence.zxid);
         return choice;
       }),
-    'history.listAuthors': ({ connectionId, path, sinceMs, logs }, call) =>
-      run(connectionId, path, call.signal, async (query) => {
-        const source = evidenceSources.find((each) => each.listLoggedZnodes !== undefined);
-        const logged = logs && (await source?.listLoggedZnodes?.(query, logs.file, logs.afterZxid));
-        return { own: await listOwnWrites(journal, query, sinceMs), logged: logged ?? [] };
+    'history.listAuthors': (request, call) =>
+      run(request, call.signal, async (query) => {
+        const lists = await askAll((source) => source.listAuthors?.(query));
+        return { own: lists.flatMap(({ own = [] }) => own), logged: lists.flatMap(({ logged = [] }) => logged) };
+      }),
+    'history.listDeleted': ({ base, listed, ...request }, call) =>
+      run(request, call.signal, async (query) => {
+        // Logs have every znode of the time.
+        if (base?.kind === 'logs') return [];
+
+        const lists = await askAll((source) => source.listFormerZnodes?.({ ...query, base }));
+        return findDeletedZnodes(query, lists.flat(), listed);
+      }),
+    'history.dateSettings': ({ values, sinceMs, ...request }, call) =>
+      runQuery(request, call.signal, async (query) => {
+        const slicer = new TimeSlicer(deps.ports.clock, query.signal);
+        const times: SettingTime[] = [];
+        for (const value of values) {
+          const znode = { ...query, path: toAbsolutePath(query.path, value.path), afterMs: sinceMs };
+          times.push(...(await dateSettings(listSources(), slicer, znode, value)));
+        }
+        return times;
       }),
   };
 }

@@ -18,7 +18,7 @@ import { isOnConnection } from '../core/changes.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
 import { isPlaceholderBeforeImage } from './read-before-image.ts';
-import { isFromSameEnsemble, type TimelineQuery } from './timeline-source.ts';
+import { isFromSameEnsemble, type TimelineQuery } from './history-source.ts';
 
 const MAX_RECORDS = 1_000;
 /** Each archive is read whole, and a frequent script leaves thousands for one subtree. */

@@ -1,26 +1,11 @@
-/** Handles the call that reads one source of a znode's timeline. Features provide the snapshots and the logs. */
+/** Handles the call that reads one source of a znode's timeline. */
 
 import { hasMaskedDigest } from '#core/model/acl.ts';
 import { hashAcl, hashNodeData } from '#core/transfer/hashes.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
-import type { ConnectionsService } from '../../connections/service/connections-service.ts';
-import type { CommandHandlersFor, ServiceEventEmitFn } from '../../shared/service/context.ts';
-import type { PlatformAdapters } from '../../shared/service/ports.ts';
-import type { TaskManager } from '../../shared/service/shell/tasks.ts';
-import type { timelineCommands, TimelineRecord, TimelineSourceName } from '../contract/timeline.ts';
-import { readJournalRecords } from './journal-records.ts';
-import type { UndoJournal } from './journal.ts';
-import type { TimelineSource } from './timeline-source.ts';
-
-export interface TimelineDeps {
-  readonly ports: PlatformAdapters;
-  readonly connections: ConnectionsService;
-  readonly journal: UndoJournal;
-  readonly tasks: TaskManager;
-  readonly emit: ServiceEventEmitFn;
-  /** The extension point at which features set their sources. */
-  readonly timelineSources: Map<TimelineSourceName, TimelineSource>;
-}
+import type { CommandHandlersFor } from '../../shared/service/context.ts';
+import type { timelineCommands, TimelineRecord } from '../contract/timeline.ts';
+import { createQueryRunner, type HistoryDeps, type TimelineQuery } from './history-source.ts';
 
 function addHashes(tools: TransferPlatformUtils, record: TimelineRecord): TimelineRecord {
   if (record.kind !== 'state' && record.kind !== 'txn') return record;
@@ -32,23 +17,18 @@ function addHashes(tools: TransferPlatformUtils, record: TimelineRecord): Timeli
   };
 }
 
-export function createTimelineHandlers(deps: TimelineDeps): CommandHandlersFor<keyof typeof timelineCommands> {
-  const { ports, connections, journal, tasks, emit, timelineSources } = deps;
-  timelineSources.set('journal', (query) => readJournalRecords(journal, query));
-  timelineSources.set('observed', ({ connection, path }) =>
-    Promise.resolve({ records: connection.subscriptions.observed.list(path), notes: [] }),
-  );
+export function createTimelineHandlers(deps: HistoryDeps): CommandHandlersFor<keyof typeof timelineCommands> {
+  const { ports, emit, historySources } = deps;
+  const run = createQueryRunner(deps);
+
   return {
     'history.readZnodeRecords': ({ connectionId, path, source, before }, call) => {
-      const connection = connections.get(connectionId);
-      const onProgress = (fraction: number): void => emit('history.searchProgress', { connectionId, path, fraction });
-      return tasks.run({ title: null, connectionId, signal: call.signal, onProgress }, async (task) => {
-        // Until a new session has been checked, the records of the previous one may be from another ensemble.
-        if (connection.client.state.startsWith('connected')) await connection.binding.waitForCheck(task.signal);
-        const query = { connection, path, before, signal: task.signal, onProgress: task.setProgress };
-        const page = (await timelineSources.get(source)?.(query)) ?? { records: [], notes: [] };
+      async function read(query: TimelineQuery) {
+        const page = (await historySources.get(source)?.readZnode({ ...query, before })) ?? { records: [], notes: [] };
         return { ...page, records: page.records.map((record) => addHashes(ports.transfer.tools, record)) };
-      });
+      }
+      const onProgress = (fraction: number): void => emit('history.searchProgress', { connectionId, path, fraction });
+      return run({ connectionId, path }, call.signal, read, onProgress);
     },
   };
 }

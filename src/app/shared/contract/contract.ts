@@ -11,6 +11,7 @@ import { sharingCommands, sharingEvents } from '../../connections/contract/shari
 import type { InferCommandParams, InferCommandResult } from './define.ts';
 import { historyCommands, historyEvents } from '../../history/contract/history.ts';
 import { evidenceCommands } from '../../history/contract/evidence.ts';
+import { pointCommands, pointEvents } from '../../history/contract/points.ts';
 import { timelineCommands, timelineEvents } from '../../history/contract/timeline.ts';
 import { nodeCommands, nodeEvents } from '../../znodes/contract/nodes.ts';
 import { valueWriteCommands } from '../../znodes/contract/value-writes.ts';
@@ -49,6 +50,7 @@ export const APP_COMMANDS = {
   ...historyCommands,
   ...timelineCommands,
   ...evidenceCommands,
+  ...pointCommands,
   ...routePromptCommands,
   ...windowCommands,
   ...bookmarkCommands,
@@ -68,6 +70,7 @@ export const APP_EVENTS = {
   ...transferEvents,
   ...historyEvents,
   ...timelineEvents,
+  ...pointEvents,
   ...routePromptEvents,
   ...windowEvents,
   ...bookmarkEvents,

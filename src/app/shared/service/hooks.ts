@@ -15,6 +15,8 @@ type FirstRunHook = () => Promise<string>;
 export class AppLifecycleHooks {
   /** Returns the path of a saved connection's backup archive, or null if it has none. The backup feature sets it. */
   findBackupArchive: (profileId: string) => Promise<string | null> = () => Promise.resolve(null);
+  /** Whether a path is a backup archive without logs, which the backup feature reads itself. That feature sets it. */
+  isArchiveOfStates: (path: string) => Promise<boolean> = () => Promise.resolve(false);
   /** Returns which znodes a redacted export treats as secrets besides the masked ones. The lenses feature sets it. */
   loadRedactionRules: () => Promise<RedactionRules> = () => Promise.resolve({ isSecretZnode: () => false });
   /** Returns the marks that apply between two subtrees, relative to them. The service that stores them sets it. */

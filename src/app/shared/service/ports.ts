@@ -181,6 +181,8 @@ export interface ExportFileSystem {
   /** Returns the size of a file. @throws UsageError FileFailed if the file does not exist. */
   bytes(file: string): Promise<number>;
   exists(file: string): Promise<boolean>;
+  /** Returns null unless there is a regular file or a folder. */
+  describe(file: string): Promise<{ readonly bytes: number; readonly modifiedMs: number } | null>;
   /** Whether this platform treats the name as an absolute path. */
   isAbsolute(file: string): boolean;
   /** Replaces `~` or a leading `~/` with the home directory. Other paths are returned unchanged. */
@@ -201,6 +203,8 @@ export interface TransferStorageAdapters {
   readonly files: ExportFileSystem;
   readonly jobs: LogFolder;
   readonly history: HistoryFolder;
+  /** The list of the exports and the added files, to which the commands append too. */
+  readonly knownFiles: SharedAppendLog;
   /** The commands' stores of the undo journal. */
   readonly listOtherHistories?: () => Promise<readonly HistoryFolder[]>;
   readonly archivedChanges?: ArchivedChanges;

@@ -59,6 +59,10 @@ export class ObservedVersions {
     return this.#znodes.has(path);
   }
 
+  listPaths(): string[] {
+    return [...this.#znodes.keys()];
+  }
+
   list(path: string): ObservedRecord[] {
     return Array.from(this.#znodes.get(path)?.entries.values() ?? [], ({ record }) => record);
   }

@@ -8,5 +8,8 @@ const WRITTEN_PLACEHOLDER = /^[\s"'\\[{<#]*REDACTED(?:[\\"]+: *[\\"]+REDACTED)?[
 
 export const isPlaceholder = (text: string): boolean => WRITTEN_PLACEHOLDER.test(text);
 
+/** Whether a path in a redacted export stands for another one, which has a secret in it. */
+export const hasRedactedName = (path: string): boolean => path.includes(PLACEHOLDER);
+
 /** Whether a znode's whole value is a placeholder. */
 export const isPlaceholderData = (data: Uint8Array): boolean => data.length < 100 && isPlaceholder(decodeUtf8(data));

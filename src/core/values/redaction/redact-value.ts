@@ -45,6 +45,14 @@ export function redactValue(
   return { data: returnNullOnValueError(() => encode(redacted)) ?? encodeUtf8(redacted), outcome: 'replaced' };
 }
 
+/** Whether a value of a redacted export may differ from its original. An empty value may have been emptied. */
+export function mayLackSecrets(data: Uint8Array | null): boolean {
+  if (data === null) return false;
+  if (data.length === 0) return true;
+
+  return toEditableText(decodeValueLayers(data))?.text.includes(PLACEHOLDER) ?? true;
+}
+
 /** The bare placeholder is valid as YAML and as properties. */
 function redactWholeText(text: string): string {
   if (text.trim() === '' || isNeverSecret(text)) return text;

@@ -65,7 +65,7 @@ function isOutOfOrder(a: RecoveryPoint, b: RecoveryPoint): boolean {
 }
 
 /** A restored ensemble has the znodes of the original, and differs from it only by its epoch. */
-function isSeparatedByRestore({ fingerprint }: Manifest, { lastZxid }: ZooKeeper): boolean {
+export function isSeparatedByRestore({ fingerprint }: Manifest, { lastZxid }: ZooKeeper): boolean {
   const epoch = fingerprint?.epoch;
   return epoch !== undefined && Math.abs(getZxidEpoch(lastZxid) - epoch) >= MIN_RESTORE_EPOCH_JUMP;
 }

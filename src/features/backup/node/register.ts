@@ -49,7 +49,8 @@ const createBackupPlatform = ({
     const nowMs = Date.now();
     return describeArchive(state, isRunActive(state.status, nowMs), nowMs);
   },
-  findEvidence: async (archive, query) => (await import('./find-evidence.ts')).findArchiveEvidence(archive, query),
+  hasOnlyStates: async (archive) => (await import('./archived-states.ts')).hasOnlyStates(archive),
+  listStates: async (archive, query) => (await import('./archived-states.ts')).listArchivedStates(archive, query),
   async unlock(archive, identityFile) {
     await (await import('./archive-file-set.ts')).checkIdentityFile(archive, identityFile);
     setArchiveIdentityFile(archive, identityFile);

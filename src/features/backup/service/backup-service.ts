@@ -2,7 +2,6 @@
 
 import * as v from 'valibot';
 import type { ConnectionProfile } from '#app/connections/contract/connections.ts';
-import type { EvidenceOffer, EvidenceQuery } from '#app/history/service/evidence-source.ts';
 import type { CommandResult } from '#app/shared/contract/contract.ts';
 import type { SharedBackendServices } from '#app/backend/service/service-graph.ts';
 import {
@@ -65,11 +64,6 @@ export class BackupService implements BackupArchiveLocator {
 
   async getArchivePath(profileId: string): Promise<string | null> {
     return (await this.#find(profileId))?.archive ?? null;
-  }
-
-  async findEvidence(query: EvidenceQuery): Promise<EvidenceOffer> {
-    const archive = await this.getArchivePath(query.connection.profile.id);
-    return archive === null ? { found: [], skipped: [] } : this.platform.findEvidence(archive, query);
   }
 
   async getSetup(profileId: string): Promise<CommandResult<'backup.getSetup'>> {

@@ -3,7 +3,8 @@
 import type { CommandResult } from '#app/shared/contract/contract.ts';
 import type { RoutePrompter, RouteSettings } from '#app/shared/service/ports.ts';
 import type { AuthCredentials } from '#app/connections/service/profiles/credentials.ts';
-import type { EvidenceOffer, EvidenceQuery } from '#app/history/service/evidence-source.ts';
+import type { TimelineQuery } from '#app/history/service/history-source.ts';
+import type { StoredStates } from '#app/history/service/stored-states.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type {
   ArchiveOverview,
@@ -70,7 +71,10 @@ export interface BackupPlatform {
   /** Writes a private key to a new file outside the archive, and returns its public key. */
   generateKey(identityFile: string, archive: string): Promise<string>;
   describe(archive: string): Promise<ArchiveOverview | null>;
-  findEvidence(archive: string, query: EvidenceQuery): Promise<EvidenceOffer>;
+  /** Whether the archive consists of exports or AdminServer snapshots, and therefore has no logs. */
+  hasOnlyStates(archive: string): Promise<boolean>;
+  /** Lists those of these states that cover a znode. */
+  listStates(archive: string, query: TimelineQuery): Promise<StoredStates>;
   unlock(archive: string, identityFile: string): Promise<void>;
   /** Runs a call in a process that ends with the app. The promise settles only after that process has exited. */
   runWorker<Name extends keyof BackupWorkerCalls>(

@@ -5,6 +5,7 @@ import { backupCommands, backupEvents } from '../contract.ts';
 import { backupSetupErrors } from '../contract/setup-errors.ts';
 import { BACKUP_SERVICE_KEY } from './backup-service-key.ts';
 import { BackupService } from './backup-service.ts';
+import { createBackupSource } from './history-source.ts';
 import type { BackupPlatform, BackupWorkerOptions } from './ports.ts';
 
 /** Creates the backup feature. If `platform` is undefined, this host cannot run backups or read archives. */
@@ -17,7 +18,10 @@ export function createBackupFeature(platform: BackupPlatform | undefined): Backe
       const { tasks } = service;
       app.registry.provide(BACKUP_SERVICE_KEY, service);
       app.hooks.findBackupArchive = (profileId) => service.getArchivePath(profileId);
-      app.evidenceSources.push({ find: (query) => service.findEvidence(query) });
+      if (platform !== undefined) {
+        app.hooks.isArchiveOfStates = (path) => platform.hasOnlyStates(path);
+        app.historySources.set('backups', createBackupSource(service, app.knownFiles));
+      }
       const logFailure = (error: unknown): void => app.ports.logger.log('warn', getErrorMessage(error));
       service.resume().catch(logFailure);
       app.profiles.changed.on(({ before, now }) => {

@@ -118,6 +118,10 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
       const { createNodeExportFiles } = await import('#platform/transfer/export-files.ts');
       return createNodeExportFiles(process.cwd(), new Trash(dataDirectory));
     },
+    async recordExport(file, target) {
+      const { openKnownFiles } = await import('#app/history/node/known-files.ts');
+      await openKnownFiles(dataDirectory).recordExport(file, target);
+    },
     loadCustomFormats: async () => (await import('#app/values/cli/load-formats.ts')).loadCustomFormats(dataDirectory),
     machine: {
       ...machine,

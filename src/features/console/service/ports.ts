@@ -73,6 +73,8 @@ export interface ConsolePlatformDeps {
   loadJobFactory(): Promise<typeof createTransferJob>;
   loadSearch(): Promise<typeof findMatchingNodes>;
   loadExports(): Promise<Pick<ExportFileSystem, 'input' | 'output' | 'exists'>>;
+  /** Makes a finished export a source of its ensemble's history. */
+  recordExport(file: string, target: EnsembleTarget): Promise<void>;
   loadCustomFormats(): Promise<{ readonly formats: readonly CustomFormat[]; readonly runFilter: FilterRunner }>;
   /**
    * Opens a new session.

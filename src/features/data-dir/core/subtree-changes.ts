@@ -61,7 +61,11 @@ export async function listLoggedZnodes(
 
   for await (const { header, parts } of searchTxnLogs(dir, query, options)) {
     for (const { kind, path, body } of parts) {
-      if (path === null || isEphemeralCreateTxn(body)) continue;
+      if (path === null) continue;
+      if (isEphemeralCreateTxn(body)) {
+        if (!znodes.has(path)) created.add(path);
+        continue;
+      }
       if (kind === 'delete' && created.delete(path)) {
         znodes.delete(path);
         continue;

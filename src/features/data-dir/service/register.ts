@@ -6,7 +6,7 @@ import { SESSION_HISTORY_KEY } from '../../sessions/service/session-history.ts';
 import type { DataDirFileSystem } from '../core/ports.ts';
 import { createDataDirHandlers } from './data-dir-handlers.ts';
 import { DataDirSourceProvider } from './data-dir-provider.ts';
-import { createLogEvidenceSource } from './evidence-source.ts';
+import { createLogSource } from './history-source.ts';
 import { createOwnLogsFinder } from './own-logs.ts';
 import { LogTimelineSource } from './timeline-source.ts';
 
@@ -26,11 +26,12 @@ export function createDataDirFeature(dataDisk: DataDirFileSystem | undefined): B
           dataDisk,
           listOpenDirs: () => provider.listOpenDirs(),
           findArchive: (profileId) => app.hooks.findBackupArchive(profileId),
+          listAdded: async ({ target }) => (await app.knownFiles.list(target)).filter(({ kind }) => kind === 'dataDir'),
+          isArchiveOfStates: (path) => app.hooks.isArchiveOfStates(path),
           findOwnLogs,
           sessions: ports.sessionHistory,
         });
-        app.timelineSources.set('logs', (query) => logs.read(query));
-        app.evidenceSources.push(createLogEvidenceSource(logs));
+        app.historySources.set('logs', createLogSource(logs, { dataDisk, knownFiles: app.knownFiles }));
       }
       return createDataDirHandlers({
         ...app,

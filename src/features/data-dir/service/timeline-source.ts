@@ -1,13 +1,13 @@
-/** Contributes a local ensemble's own logs, the connection's backup and the open data directories to a znode's timeline. */
+/** Contributes a local ensemble's own logs, a backup's logs, and the open and added data directories to a znode's timeline. */
 
 import type { LogCoverageRecord, TimelineNote, TimelineOrigin } from '#app/history/contract/timeline.ts';
 import type { LoggedChangeRecord, TimelinePage, ZnodeStateRecord } from '#app/history/contract/timeline.ts';
 import { maxZxid } from '#app/history/core/znode-series.ts';
-import { getLiveFingerprint, type TimelineQuery } from '#app/history/service/timeline-source.ts';
+import { getLiveFingerprint, toServerPath, type TimelineQuery } from '#app/history/service/history-source.ts';
+import type { KnownFile } from '#app/history/service/known-files.ts';
+import { toFailureNote } from '#app/history/service/stored-states.ts';
 import { LruMap } from '#app/shared/service/util/lru-map.ts';
 import { isSameZnode, listFingerprintZnodes } from '#core/client/ensemble-fingerprint.ts';
-import { getErrorText, toTextFields } from '#core/base/keyed-message.ts';
-import { UsageError } from '#core/model/errors.ts';
 import { getZxidEpoch, MIN_RESTORE_EPOCH_JUMP } from '#core/model/zxid.ts';
 import type { SessionHistory } from '../../sessions/service/session-history.ts';
 import type { SnapshotFile } from '../core/catalog.ts';
@@ -28,6 +28,8 @@ export interface LogTimelineDeps {
   readonly dataDisk: DataDirFileSystem;
   readonly listOpenDirs: () => DataDir[];
   readonly findArchive: (profileId: string) => Promise<string | null>;
+  readonly listAdded: (connection: TimelineQuery['connection']) => Promise<KnownFile[]>;
+  readonly isArchiveOfStates: (path: string) => Promise<boolean>;
   readonly findOwnLogs: OwnLogsFinder;
   readonly sessions: Pick<SessionHistory, 'findAnywhere'>;
 }
@@ -37,13 +39,15 @@ export interface DirQuery extends TimelineQuery {
   readonly origin: TimelineOrigin;
   /** Whether the files are known to be those of the connection's server, so that they need no other proof. */
   readonly isOwn: boolean;
+  /** Set if the user has added the files. */
+  readonly added?: Pick<KnownFile, 'isConfirmed'> | undefined;
   /** The live states of the znode. */
   readonly states: readonly ZnodeStateRecord[];
 }
 
+type NamedOrigin = TimelineOrigin & { readonly name: string };
+
 const minZxid = (a: bigint, b: bigint): bigint => (a < b ? a : b);
-export const toServerPath = ({ connection }: TimelineQuery, path: string): string =>
-  connection.client.chroot + (path === '/' ? '' : path) || '/';
 const toNotePage = (note: TimelineNote): TimelinePage => ({ records: [], notes: [note] });
 
 /** Returns the znodes whose creation the connection has seen, by their path on the server. */
@@ -63,22 +67,24 @@ export class LogTimelineSource {
     this.#deps = deps;
   }
 
-  /** Calls `search` for the connection's backup and own logs, which keep growing, and for the other open directories. */
+  /** Calls `search` for the connection's backup and own logs, which keep growing, and for the added and open directories. */
   async searchDirs<T>(query: TimelineQuery, search: (query: DirQuery) => Promise<T>, fail: (note: TimelineNote) => T) {
     const { connection, path, signal } = query;
-    const { dataDisk, listOpenDirs, findArchive, findOwnLogs } = this.#deps;
+    const { dataDisk, listOpenDirs, findArchive, findOwnLogs, listAdded, isArchiveOfStates } = this.#deps;
     const states = connection.subscriptions.observed.list(path).filter((record) => record.kind === 'state');
     const archive = await findArchive(connection.profile.id);
     const ownLogs = await findOwnLogs(connection, signal);
-    const visit = async (origin: TimelineOrigin, open: () => Promise<DataDir>, isOwned: boolean): Promise<T> => {
+    const addedDirs = new Map((await listAdded(connection)).map((each) => [each.file, each]));
+    const visit = async (origin: NamedOrigin, open: () => Promise<DataDir>, isOwned: boolean): Promise<T[]> => {
+      if (await isArchiveOfStates(origin.name)) return [];
+
       let dir: DataDir | undefined;
       try {
         dir = await open();
-        return await search({ ...query, dir, origin, states, isOwn: origin.name === ownLogs });
+        const added = addedDirs.get(origin.name);
+        return [await search({ ...query, dir, origin, states, added, isOwn: origin.name === ownLogs })];
       } catch (error) {
-        if (!(error instanceof UsageError)) throw error;
-        const kind = error.code === 'SecretsMissing' ? 'locked' : 'failed';
-        return fail({ kind, origin, ...toTextFields('detail', getErrorText(error)) });
+        return [fail(toFailureNote(origin, error))];
       } finally {
         if (isOwned) await dir?.files.close();
       }
@@ -88,13 +94,19 @@ export class LogTimelineSource {
     const reopen = (name: string) => async (): Promise<DataDir> =>
       DataDir.open(await dataDisk.open(name, signal), signal);
     const growing: T[] = [];
-    if (archive !== null) growing.push(await visit({ kind: 'backup', name: archive }, reopen(archive), true));
-    if (ownLogs !== null) growing.push(await visit({ kind: 'dataDir', name: ownLogs }, reopen(ownLogs), true));
+    if (archive !== null) growing.push(...(await visit({ kind: 'backup', name: archive }, reopen(archive), true)));
+    if (ownLogs !== null) growing.push(...(await visit({ kind: 'dataDir', name: ownLogs }, reopen(ownLogs), true)));
 
     const all = [...growing];
-    for (const dir of listOpenDirs())
-      if (dir.files.path !== archive && dir.files.path !== ownLogs)
-        all.push(await visit({ kind: 'dataDir', name: dir.files.path }, () => Promise.resolve(dir), false));
+    const visited = new Set([archive, ownLogs]);
+    for (const name of addedDirs.keys()) {
+      // A copy that has been deleted is no longer a source, like an export.
+      if (visited.has(name) || !(await dataDisk.recognises(name))) continue;
+      visited.add(name);
+      all.push(...(await visit({ kind: 'dataDir', name }, reopen(name), true)));
+    }
+    for (const dir of listOpenDirs().filter(({ files }) => !visited.has(files.path)))
+      all.push(...(await visit({ kind: 'dataDir', name: dir.files.path }, () => Promise.resolve(dir), false)));
     return { growing, all };
   }
 
@@ -161,7 +173,7 @@ export class LogTimelineSource {
     const isSame = await haveSameTransactions(dir, coverage, known, { signal });
     if (isSame !== null) return isSame ? null : 'otherEnsemble';
 
-    if (query.isOwn) return null;
+    if (query.isOwn || query.added?.isConfirmed === true) return null;
 
     const snapshot = dir.snapshots.at(-1);
     if (snapshot === undefined) return 'unproven';

@@ -15,7 +15,7 @@ export interface LiveChangeRow extends LiveChange {
 export function scanLiveChanges(walk: ScanController, path: string, sinceMs: number): Promise<LiveChangeRow[] | null> {
   return walk.run(null, async (params, signal) => {
     const { changes, counts } = await getBackend().call('search.listChanges', { ...params, path, sinceMs }, { signal });
-    const { own } = await listChangeAuthors({ connectionId: params.connectionId, path, sinceMs }, null, signal);
+    const { own } = await listChangeAuthors({ connectionId: params.connectionId, path, sinceMs }, signal);
     walk.state.counts = counts;
 
     return changes.map((znode) => {

@@ -1,9 +1,8 @@
 import { defineFeature, type BackendFeature } from '#app/backend/service/feature.ts';
 import { getErrorMessage } from '#core/base/error-info.ts';
 import { snapshotCommands, snapshotEvents } from '../contract.ts';
-import { createSnapshotEvidenceSource } from './evidence-source.ts';
+import { createSnapshotSource } from './history-source.ts';
 import { SnapshotService, type SnapshotFolder } from './snapshot-service.ts';
-import { createSnapshotTimelineSource } from './timeline-source.ts';
 
 export function createSnapshotsFeature(folder: SnapshotFolder): BackendFeature {
   return defineFeature({
@@ -11,11 +10,7 @@ export function createSnapshotsFeature(folder: SnapshotFolder): BackendFeature {
     events: snapshotEvents,
     activate(app) {
       const service = new SnapshotService(app, folder);
-      app.timelineSources.set(
-        'snapshots',
-        createSnapshotTimelineSource(app.ports.transfer, () => service.list()),
-      );
-      app.evidenceSources.push(createSnapshotEvidenceSource(service));
+      app.historySources.set('snapshots', createSnapshotSource(app.ports.transfer, service));
       app.events.on(({ name, payload }) => {
         const isExportEnd = name === 'jobs.changed' && payload.work.kind === 'export' && payload.endedAtMs !== null;
         if (isExportEnd || name === 'jobs.forgotten')

@@ -50,6 +50,7 @@ import {
   type JobWarningPrinter,
 } from './format-warnings.ts';
 import { toTransferJobOptions, prepareTransferJobSpec } from './job-input.ts';
+import { recordExport } from './record-export.ts';
 import { guardCustomFormats } from './guard-custom-formats.ts';
 import { inferConfigFormats } from './infer-formats.ts';
 import { verifyResumedJob } from './verify-resumed.ts';
@@ -411,6 +412,7 @@ async function executeJob(
     }
     progressDisplay.clear();
     await moveStart?.settle(ended);
+    if (folder !== null && ended.state === 'done') await recordExport(command, folder.folder, options.dataDirectory);
     return await reportJobEnd(sides, options, folder, { ended, interrupted, count, deleted, report, warnings });
   } finally {
     interruption.stop();

@@ -85,7 +85,7 @@ watch(
   (jobId) => {
     if (jobId === undefined) return;
     if (differences.target.value === null) differences.chooseTarget('b');
-    void load((signal) => listChangeAuthors({ connectionId, path, sinceMs: evidence.atMs }, evidence, signal));
+    void load((signal) => listChangeAuthors({ connectionId, path, sinceMs: evidence.atMs }, signal));
   },
 );
 

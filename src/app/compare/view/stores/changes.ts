@@ -1,8 +1,8 @@
 /** The calls behind "Changes since". A viewer may make none of them, and has only the live stats. */
 
-import type { Evidence, EvidenceChoice, LoggedZnode, OwnWrite } from '#app/history/contract/evidence.ts';
+import type { EvidenceChoice, LoggedZnode, OwnWrite } from '#app/history/contract/evidence.ts';
 import { isViewer } from '#app/shared/view/base/viewer.ts';
-import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
 
 interface ChangesRequest {
   readonly connectionId: string;
@@ -22,27 +22,39 @@ export interface ChangeAuthors {
   readonly logged: ReadonlyMap<string, LoggedZnode>;
 }
 
-export async function planChanges(request: ChangesRequest, signal: AbortSignal): Promise<ChangesPlan> {
-  const { connectionId, path, sinceMs } = request;
+interface PlanRequest extends ChangesRequest {
+  /** The point that the user has chosen as the base. */
+  readonly pointId?: string | undefined;
+  /** The points that have turned out to be unusable. */
+  readonly without?: string[] | undefined;
+}
+
+/** A subtree that has been deleted has a past too. */
+async function countLiveNodes({ connectionId, path }: ChangesRequest, signal: AbortSignal): Promise<number | null> {
+  try {
+    return (await getBackend().call('tree.countNodes', { connectionId, path }, { signal })).nodes;
+  } catch (error) {
+    if (toUiFailure(error).code === 'NoNode') return 0;
+    throw error;
+  }
+}
+
+export async function planChanges(request: PlanRequest, signal: AbortSignal): Promise<ChangesPlan> {
+  const { sinceMs } = request;
   if (isViewer()) return { sinceMs, nodes: null, evidence: null, skipped: [], laterMs: null };
 
-  const [choice, { nodes }] = await Promise.all([
+  const [choice, nodes] = await Promise.all([
     getBackend().call('history.findEvidence', request, { signal }),
-    getBackend().call('tree.countNodes', { connectionId, path }, { signal }),
+    countLiveNodes(request, signal),
   ]);
   return { ...choice, sinceMs, nodes };
 }
 
-export async function listChangeAuthors(
-  request: ChangesRequest,
-  evidence: Evidence | null,
-  signal: AbortSignal,
-): Promise<ChangeAuthors> {
+export async function listChangeAuthors(request: ChangesRequest, signal: AbortSignal): Promise<ChangeAuthors> {
   const own = new Map<string, OwnWrite[]>();
   if (isViewer()) return { own, logged: new Map() };
 
-  const logs = evidence?.kind === 'logs' ? { file: evidence.file, afterZxid: evidence.zxid ?? 0n } : undefined;
-  const listed = await getBackend().call('history.listAuthors', { ...request, logs }, { signal });
+  const listed = await getBackend().call('history.listAuthors', request, { signal });
 
   for (const write of listed.own) {
     const writes = own.get(write.path) ?? [];

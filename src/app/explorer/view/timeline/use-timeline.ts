@@ -25,7 +25,7 @@ function useLoadingOnScreen(sources: ReturnType<typeof useTimelineSources>): () 
     () => {
       if (remainingSearches === 0 || sources.isSearching.value || !sources.hasBackup.value) return;
       remainingSearches--;
-      void sources.reload(['logs']);
+      void sources.reload(['backups', 'logs']);
     },
     BACKUP_SEARCH_INTERVAL_MS,
     { immediate: false },

@@ -4,7 +4,12 @@ import { tryOnScopeDispose } from '@vueuse/core';
 import { computed, shallowRef } from 'vue';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
-import { TIMELINE_SOURCES, type TimelinePage, type TimelineSourceName } from '../../contract/timeline.ts';
+import {
+  HISTORY_SOURCES,
+  type TimelineNote,
+  type TimelinePage,
+  type HistorySourceName,
+} from '../../contract/timeline.ts';
 import { mergeTimeline } from '../../core/merge-timeline.ts';
 
 const createSource = () => useRequest<readonly TimelinePage[]>({ keepsResult: true });
@@ -21,9 +26,15 @@ async function readPages(readPage: PageReader, count: number): Promise<TimelineP
   return pages;
 }
 
+/** Each file of an encrypted archive has the same problem. */
+const dropRepeatedNotes = (notes: readonly TimelineNote[]): TimelineNote[] => [
+  ...new Map(notes.map((note) => [`${note.kind} ${note.origin.kind} ${note.origin.name}`, note])).values(),
+];
+
 export function useTimelineSources(connectionId: string, path: string) {
   const logs = createSource();
-  const sources = { observed: createSource(), journal: createSource(), snapshots: createSource(), logs };
+  const stored = { snapshots: createSource(), exports: createSource(), backups: createSource() };
+  const sources = { observed: createSource(), journal: createSource(), ...stored, logs };
   const all = Object.values(sources);
   const pages = computed(() => all.flatMap(({ result }) => result.value ?? []));
   const continuesBefore = computed(() => logs.result.value?.at(-1)?.continuesBefore);
@@ -36,18 +47,18 @@ export function useTimelineSources(connectionId: string, path: string) {
     }),
   );
 
-  const read = (source: TimelineSourceName, signal: AbortSignal, before?: bigint): Promise<TimelinePage> => {
+  const read = (source: HistorySourceName, signal: AbortSignal, before?: bigint): Promise<TimelinePage> => {
     const page = before === undefined ? {} : { before };
     return getBackend().call('history.readZnodeRecords', { connectionId, path, source, ...page }, { signal });
   };
 
   /** Reads sources again, the logs as far back as they were loaded. Their old records stay until the reply. */
-  async function reload(names: readonly TimelineSourceName[] = TIMELINE_SOURCES): Promise<void> {
+  async function reload(names: readonly HistorySourceName[] = HISTORY_SOURCES): Promise<void> {
     if (names.includes('logs')) {
       progress.value = null;
       isSearchCancelled.value = false;
     }
-    const reloadOne = (name: TimelineSourceName): Promise<boolean> =>
+    const reloadOne = (name: HistorySourceName): Promise<boolean> =>
       sources[name].load((signal) =>
         readPages((before) => read(name, signal, before), sources[name].result.value?.length ?? 1),
       );
@@ -69,16 +80,22 @@ export function useTimelineSources(connectionId: string, path: string) {
     isSearchCancelled.value = true;
   }
 
+  tryOnScopeDispose(
+    getBackend().on('history.sourcesChanged', () => {
+      if (logs.result.value !== null) void reload(['exports', 'backups', 'logs']);
+    }),
+  );
+
   const records = computed(() => pages.value.flatMap((page) => page.records));
   return {
     rows: computed(() => mergeTimeline(records.value, continuesBefore.value)),
-    notes: computed(() => all.flatMap(({ result }) => result.value?.at(-1)?.notes ?? [])),
+    notes: computed(() => dropRepeatedNotes(all.flatMap(({ result }) => result.value?.at(-1)?.notes ?? []))),
     failure: computed(() => all.find(({ failure }) => failure.value !== null)?.failure.value ?? null),
     isLoaded: computed(() => all.every(({ result, failure }) => (result.value ?? failure.value) !== null)),
     isLoadingOlder,
     isSearchCancelled,
     isSearching: logs.busy,
-    hasBackup: computed(() => logs.result.value?.[0]?.hasBackup === true),
+    hasBackup: computed(() => pages.value.some(({ hasBackup }) => hasBackup)),
     hasOlder: computed(() => continuesBefore.value !== undefined),
     progress,
     reload,

@@ -296,6 +296,7 @@ async function copy(call: CommandInvocation, src: CopyLocation, to: CopyLocation
   printWarnings(call, warnings);
   check();
 
+  if (from.kind === 'live' && source.source.asOfMs === undefined) await host.recordExport(file, from.session.target);
   call.note('exported', { nodes: counts.create, file });
   const trash = output.getLocalChanges?.()?.trash;
   if (trash != null) call.note('trashed', { folder: trash });

@@ -21,12 +21,14 @@ import { ConsolePanelOutput } from './panel-output.ts';
 import type { UserNotificationService } from '#app/shared/service/shell/notices.ts';
 import { openConsolePanelSession, type ConsolePanelDeps } from './panel-session.ts';
 import type { ConsoleEnvironment } from '../ports.ts';
+import type { KnownFiles } from '#app/history/service/known-files.ts';
 import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
 
 interface ConsoleServiceDeps extends ConsolePanelDeps {
   readonly notices: UserNotificationService;
   readonly connections: ConnectionsService;
   readonly journal: UndoJournal;
+  readonly knownFiles: KnownFiles;
   readonly writer: ChangeWriter;
   readonly consoleMachine: ConsoleEnvironment;
   readonly emit: ServiceEventEmitFn;
@@ -150,6 +152,7 @@ export class ConsoleService {
         loadJobFactory: () => Promise.resolve(createTransferJob),
         loadSearch: () => Promise.resolve(findMatchingNodes),
         loadExports: () => Promise.resolve(files),
+        recordExport: (file, target) => this.#deps.knownFiles.recordExport(file, target),
         loadCustomFormats: () => loadFormatsAndRunner(ports),
         open: (hosts) => openConsolePanelSession(this.#deps, connection, hosts),
       },

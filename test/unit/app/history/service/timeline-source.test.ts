@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { EnsembleTarget } from '#app/connections/contract/target.ts';
-import { isFromSameEnsemble, type TimelineQuery } from '#app/history/service/timeline-source.ts';
+import { isFromSameEnsemble, type TimelineQuery } from '#app/history/service/history-source.ts';
 
 const toTarget = (lineage: string, ctime: string, server = 'a:2181'): EnsembleTarget => ({
   servers: [server],

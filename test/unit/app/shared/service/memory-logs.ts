@@ -77,6 +77,7 @@ export function createInMemoryExportFileSystem(): InMemoryExportFileSystem {
     list: async () => [...contents].map(([file, { length }]) => ({ file, bytes: length, atMs: 0 })),
     bytes: async (file) => read(file).length,
     exists: async (file) => contents.has(file),
+    describe: async (file) => (contents.has(file) ? { bytes: read(file).length, modifiedMs: 0 } : null),
     choose: async () => ({ supported: false, file: null }),
   };
 }
@@ -121,6 +122,7 @@ export function createInMemoryTransferStorage(): InMemoryTransferStorage {
     files: createInMemoryExportFileSystem(),
     jobs: createInMemoryLogFolder(),
     history: createInMemoryLogFolder(),
+    knownFiles: createInMemoryLogFolder().log('known-files.log'),
     sessions: createInMemoryLogFolder(),
   };
 }

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import type { TimelineQuery } from '#app/history/service/timeline-source.ts';
+import type { TimelineQuery } from '#app/history/service/history-source.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
 import { createDataDirFileSystemWithIndexCache } from '#features/data-dir/node/app-data-dir-file-system.ts';
 import { LogTimelineSource } from '#features/data-dir/service/timeline-source.ts';
@@ -42,6 +42,8 @@ async function search({
     dataDisk: createDataDirFileSystemWithIndexCache(scratch),
     listOpenDirs: () => [],
     findArchive: async () => (isOwn ? null : files.dataDir),
+    listAdded: async () => [],
+    isArchiveOfStates: async () => false,
     findOwnLogs: async () => (isOwn ? files.dataDir : null),
     sessions: { findAnywhere: async () => ({ address: '10.0.0.7', server: 'a', who: 'billing', atMs: 0 }) },
   });

@@ -28,6 +28,7 @@ export const timelineMessages = {
     watch: 'Your watch',
     journal: 'Undo history',
     snapshot: 'Snapshot',
+    export: 'Export',
     backup: 'Backup',
     dataDir: 'Data directory',
   },

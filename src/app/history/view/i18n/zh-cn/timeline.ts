@@ -31,6 +31,7 @@ export const timelineMessages: TranslationOf<typeof enTimeline> = {
     watch: '您的监听',
     journal: '撤销记录',
     snapshot: '快照',
+    export: '导出文件',
     backup: '备份',
     dataDir: '数据目录',
   },
