@@ -7,12 +7,7 @@ import { getReview } from './support/activity.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { reviewSnapshot } from './support/history.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
-import {
-  clickTreeRowMenuItem,
-  navigateToNode,
-  retryUntilPasses,
-  selectDropdownOption,
-} from './support/workbench.ts';
+import { clickTreeRowMenuItem, navigateToNode, retryUntilPasses, selectDropdownOption } from './support/workbench.ts';
 
 const CREATE = `
 for name in ['limit', 'p0', 'p1', 'p2']: zk.create('/state/' + name, b'saved', makepath=True)

@@ -17,7 +17,16 @@ import { findAxeViolations } from './support/accessibility.ts';
 import { getDifferenceRow, toggleReviewRow } from './support/activity.ts';
 import { startWebApp } from './support/app.ts';
 import { captureScreenshot, captureScreenshotVariants, openAppPage } from './support/browser.ts';
-import { choosePoint, enterTime, getRestoreButton, getSubtreeChanges, getTimeField, getTimeStrip, openHistory, runPointAction } from './support/history.ts';
+import {
+  choosePoint,
+  enterTime,
+  getRestoreButton,
+  getSubtreeChanges,
+  getTimeField,
+  getTimeStrip,
+  openHistory,
+  runPointAction,
+} from './support/history.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import * as ui from './support/workbench.ts';
 
@@ -187,14 +196,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await getSubtreeChanges(page)
       .getByRole('checkbox', { name: /^Show 1 changed before/ })
       .waitFor();
-    expect(
-      await getRestoreButton(page)
-        .isDisabled(),
-    ).toBe(true);
+    expect(await getRestoreButton(page).isDisabled()).toBe(true);
 
     await toggleReviewRow(page, 'pool.size');
-    await getRestoreButton(page)
-      .click();
+    await getRestoreButton(page).click();
     await ui.retryUntilPasses(async () =>
       expect(await readText('/snap/app.yaml')).toBe('pool:\n  size: 20\ntimeout: 9\n'),
     );
@@ -231,8 +236,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await captureScreenshotVariants(app, page, 'changes-logs');
 
     await toggleReviewRow(page, 'gone');
-    await getRestoreButton(page)
-      .click();
+    await getRestoreButton(page).click();
     await ui.retryUntilPasses(async () => expect(await readText('/logs/gone')).toBe('bye'));
     await page.setViewportSize({ width: 820, height: 640 });
     await captureScreenshot(page, 'changes-narrow');
@@ -256,12 +260,17 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await ui.selectNodeTab(page, 'History');
     await page.getByRole('button', { name: 'Add a source…' }).click();
     const chooser = page.waitForEvent('filechooser');
-    await page.getByRole('dialog').getByRole('button', { name: /^Upload/ }).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /^Upload/ })
+      .click();
     await (await chooser).setFiles(file);
     await toggleReviewRow(page, 'pool.size');
     await getRestoreButton(page).click();
 
-    await ui.retryUntilPasses(async () => expect(await readText('/eight.yaml')).toBe('pool:\n  size: 20\ntimeout: 9\n'));
+    await ui.retryUntilPasses(async () =>
+      expect(await readText('/eight.yaml')).toBe('pool:\n  size: 20\ntimeout: 9\n'),
+    );
     const clicksInFileChooser = 2;
     expect((await page.evaluate(() => window.name.length)) + clicksInFileChooser).toBeLessThanOrEqual(8);
     await captureScreenshotVariants(app, page, 'changes-export');
@@ -282,13 +291,17 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await ui.navigateToNode(page, '/kept');
     await page.getByRole('tabpanel').getByText('same').waitFor();
     const listRequests = async () =>
-      (await api.call('requests.history', { connectionId, afterSeq: 0 })).filter(({ path }) => path?.startsWith('/kept'));
+      (await api.call('requests.history', { connectionId, afterSeq: 0 })).filter(({ path }) =>
+        path?.startsWith('/kept'),
+      );
     const requestsBefore = (await listRequests()).length;
     await page.keyboard.press('F1');
     await page.keyboard.insertText('changes since');
     await page.getByRole('option', { name: /^History/ }).click();
     await getTimeField(page).and(page.locator(':focus')).waitFor();
-    await getTimeStrip(page).getByRole('button', { name: /^Snapshot/ }).waitFor();
+    await getTimeStrip(page)
+      .getByRole('button', { name: /^Snapshot/ })
+      .waitFor();
     expect((await listRequests()).slice(requestsBefore)).toEqual([]);
 
     await choosePoint(page, /^Snapshot/);
@@ -298,7 +311,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await ui.navigateToNode(page, '/kept/quiet');
     await openHistory(page, '/kept');
     await page.getByRole('radio', { name: 'Subtree changes' }).click();
-    await getRestoreButton(page).and(page.getByRole('button', { name: 'Restore 1 znode' })).click();
+    await getRestoreButton(page)
+      .and(page.getByRole('button', { name: 'Restore 1 znode' }))
+      .click();
     await ui.retryUntilPasses(async () => expect(await readText('/kept/flag')).toBe('on'));
 
     await suite.other.run("zk.delete('/kept', recursive=True)");

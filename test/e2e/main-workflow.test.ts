@@ -367,7 +367,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     rig.link.configure({ roundTripMs: 100 });
     await waitForEditorFocus();
     await openHistory(page, '/config/orders');
-    await getTimeStrip(page).getByRole('button', { name: /Snapshot|points/ }).waitFor();
+    await getTimeStrip(page)
+      .getByRole('button', { name: /Snapshot|points/ })
+      .waitFor();
     await capture('list');
     await selectNodeTab(page, 'Data');
     await openActivity(page);

@@ -14,7 +14,17 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { getDifferenceRow, getJobTab, getReview, toggleReviewRow } from './support/activity.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { choosePoint, getRestoreButton, getSnapshotRow, getSubtreeChanges, getTimeStrip, openBackups, openHistory, reviewSnapshot, runPointAction } from './support/history.ts';
+import {
+  choosePoint,
+  getRestoreButton,
+  getSnapshotRow,
+  getSubtreeChanges,
+  getTimeStrip,
+  openBackups,
+  openHistory,
+  reviewSnapshot,
+  runPointAction,
+} from './support/history.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   clickTreeRowMenuItem,

@@ -47,9 +47,11 @@ const saslOffer = useSaslOffer(() =>
     >
       {{ t('node.gone.create') }}
     </Button>
-    <Button v-if="!connections.byId.get(connectionId)?.source && !isViewer()" @click="openHistory(connectionId, path)">{{
-      t('compare.showHistory')
-    }}</Button>
+    <Button
+      v-if="!connections.byId.get(connectionId)?.source && !isViewer()"
+      @click="openHistory(connectionId, path)"
+      >{{ t('compare.showHistory') }}</Button
+    >
     <Button @click="tab.refresh">{{ t('common.retry') }}</Button>
   </EmptyState>
   <EmptyState

@@ -9,12 +9,7 @@ export interface NodeMenuLayout<Id extends string> {
 }
 
 /** The commands that also have a toolbar button, in toolbar order. A command that is not registered is omitted. */
-export const NODE_TOOLBAR_COMMANDS: readonly string[] = [
-  'watchNode',
-  'unwatchNode',
-  'snapshotNode',
-  'createChild',
-];
+export const NODE_TOOLBAR_COMMANDS: readonly string[] = ['watchNode', 'unwatchNode', 'snapshotNode', 'createChild'];
 
 /** These commands have their own group in the tree's menu. Tables and the znode editor do not offer them. */
 export const CLIPBOARD_COMMANDS: readonly string[] = ['cutNodes', 'copyNodes', 'pasteNodes'];

@@ -22,7 +22,12 @@ async function browse(file: string, { connectionId, path, evidence }: PointConte
   const workbench = useWorkbenchStore();
   const live = connections.byId.get(connectionId);
 
-  const { connectionId: openedId } = await connections.openFile(file, false, () => undefined, new AbortController().signal);
+  const { connectionId: openedId } = await connections.openFile(
+    file,
+    false,
+    () => undefined,
+    new AbortController().signal,
+  );
   dataDirs.of(openedId).targetProfileId ??= live?.profileId ?? null;
   const hasMoved = evidence?.zxid === undefined || (await dataDirs.seek(openedId, { to: 'zxid', zxid: evidence.zxid }));
 

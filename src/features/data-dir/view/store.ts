@@ -186,7 +186,11 @@ export const useDataDirStore = defineStore('dataDir', () => {
     state.moving?.abort();
     state.moving = abort;
     try {
-      const hasMoved = await getBackend().call('dataDir.move', { connectionId, target: request }, { signal: abort.signal });
+      const hasMoved = await getBackend().call(
+        'dataDir.move',
+        { connectionId, target: request },
+        { signal: abort.signal },
+      );
       if (!hasMoved) toasts.show(t('dataDir.time.noStep'), 'info', undefined, connectionId);
       return hasMoved;
     } catch (thrown) {

@@ -36,7 +36,13 @@ export type ChangesPlanState = ReturnType<typeof useChangesPlan>;
 /** Nothing is read until a time is chosen. */
 export function useChangesPlan(connectionId: string, path: string) {
   const connections = useConnectionsStore();
-  const { result: plan, failure, busy, load, clear } = useRequest<ChangesPlan & { costs: string[]; unusable: Unusable }>();
+  const {
+    result: plan,
+    failure,
+    busy,
+    load,
+    clear,
+  } = useRequest<ChangesPlan & { costs: string[]; unusable: Unusable }>();
   const since = shallowRef<ChosenTime | null>(null);
   /** A cost is accepted once for each tab, so that trying another time asks no further question. */
   const acceptedCosts = shallowReactive(new Set<string>());

@@ -1,7 +1,12 @@
 <script setup lang="ts">
 /** What has changed in a subtree since the chosen time, with the evidence for it. */
 import { FileClock, History } from '@lucide/vue';
-import { describeCost, describeEvidence, describeSkipped, formatChangeTime } from '#app/compare/view/changes/change-text.ts';
+import {
+  describeCost,
+  describeEvidence,
+  describeSkipped,
+  formatChangeTime,
+} from '#app/compare/view/changes/change-text.ts';
 import ChangesComparison from '#app/compare/view/changes/ChangesComparison.vue';
 import { liveChangesSlot } from '#app/compare/view/changes/open-changes.ts';
 import type { ChangesPlanState } from '#app/compare/view/changes/use-changes-plan.ts';

@@ -36,7 +36,11 @@ const stops = computed(() => {
   return listSegments(groups, chosenMs, nowMs).map((segment, at) => {
     const group = groups[at] ?? [];
     const has = (id: string | undefined): boolean => group.some((point) => point.id === id);
-    const button = group.length > 0 && { text: describeStop(group, nowMs), isChosen: has(chosenId), isBase: has(baseId) };
+    const button = group.length > 0 && {
+      text: describeStop(group, nowMs),
+      isChosen: has(chosenId),
+      isBase: has(baseId),
+    };
     return { ...segment, group, button };
   });
 });

@@ -11,7 +11,9 @@ import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 const { t } = useText();
 
 function forget(file: string): void {
-  forgetHistorySource(file).catch((error: unknown) => useToastsStore().showError(t('timeline.source.forgetFailed'), error));
+  forgetHistorySource(file).catch((error: unknown) =>
+    useToastsStore().showError(t('timeline.source.forgetFailed'), error),
+  );
 }
 
 export function listPointActions(context: PointContext): MenuAction[] {

@@ -11,7 +11,13 @@ import { formatZnodePath } from '#core/values/readable-names.ts';
 const { t, count } = useText();
 const format = useFormat();
 
-export const POINT_ICONS = { snapshot: Camera, export: FileDown, backup: DatabaseBackup, logs: ScrollText, own: Pencil };
+export const POINT_ICONS = {
+  snapshot: Camera,
+  export: FileDown,
+  backup: DatabaseBackup,
+  logs: ScrollText,
+  own: Pencil,
+};
 
 function formatPointName({ kind, origin: { name } }: HistoryPoint): string {
   if (kind === 'snapshot' && name) return name;

@@ -50,7 +50,11 @@ function findShare(atMs: number, fromMs: number, toMs: number): number {
 }
 
 /** Returns the segment before each group, and then the one that leads to the present. */
-export function listSegments(groups: readonly (readonly Point[])[], chosenMs: number | null, nowMs: number): StripSegment[] {
+export function listSegments(
+  groups: readonly (readonly Point[])[],
+  chosenMs: number | null,
+  nowMs: number,
+): StripSegment[] {
   const logs = groups.flat().filter(({ kind }) => kind === 'logs');
   return [...groups, []].map((group, at) => {
     const fromMs = groups[at - 1]?.at(-1)?.atMs ?? -Infinity;
