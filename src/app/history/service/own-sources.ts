@@ -11,7 +11,7 @@ import { operationAffectsPath, type HistoryOperation } from '../contract/history
 import type { HistoryPoint } from '../contract/points.ts';
 import { isOnConnection } from '../core/changes.ts';
 import type { FormerZnode, FormerZnodesQuery, HistorySource, TimelineQuery } from './history-source.ts';
-import { readJournalRecords } from './journal-records.ts';
+import { isWrite, readJournalRecords, toOwnWrite } from './journal-records.ts';
 import type { UndoJournal } from './journal.ts';
 
 /** An operation has the time at which it began, so a job may have written after it. */
@@ -33,19 +33,14 @@ async function listOwnWrites(journal: UndoJournal, query: TimelineQuery, sinceMs
   const { path, signal } = query;
   const writes: OwnWrite[] = [];
   for (const operation of await listOperations(journal, query)) {
-    const { operationId, atMs, state } = operation;
+    const { operationId, atMs } = operation;
     if (atMs < sinceMs - OPERATION_SLACK_MS) continue;
 
-    const isUnconfirmed = state === 'kept';
     try {
-      for await (const { path: written, action, stat } of journal.entries(operationId)) {
+      for await (const entry of journal.entries(operationId)) {
         throwIfCancelled(signal);
         if (writes.length === MAX_LISTED_AUTHORS) return writes;
-        if (!isInSubtree(written, path)) continue;
-
-        const replacedVersion = action === 'setAcl' ? stat.aversion : stat.version;
-        const replaced = { czxid: stat.czxid, replacedVersion, replacedMs: Number(stat.mtime) };
-        writes.push({ path: toRelativePath(path, written), change: action, ...replaced, atMs, isUnconfirmed });
+        if (isInSubtree(entry.path, path) && isWrite(entry)) writes.push(toOwnWrite(operation, entry, path));
       }
     } catch (error) {
       // The changes of a damaged record only lack their label.
