@@ -1,12 +1,10 @@
 /** Messages for subtree snapshots. */
 
 export const snapshotsMessages = {
-  command: { snapshotNode: 'Take snapshot', showSnapshots: 'Show snapshots', restoreSnapshot: 'Restore snapshot…' },
+  command: { snapshotNode: 'Take snapshot' },
   title: 'Subtree snapshots',
-  covering: 'Restore the whole subtree: {n} {n|snapshot|snapshots}',
   note: '{n} {n|snapshot|snapshots} on this machine, {size}',
   none: 'To save a subtree on this machine, select a znode and click Snapshot.',
-  noneCovers: 'No snapshot of this ensemble covers {path}',
   taken: 'Saved a snapshot of {path} with {n} {n|znode|znodes}',
   aclsNotSaved:
     'It cannot restore the {n|ACL of {n} znode|ACLs of {n} znodes}, because you lack ADMIN permission there',
@@ -53,6 +51,7 @@ export const snapshotsMessages = {
   saved: 'Saved {file}',
   local: {
     text: 'Starts a new ensemble on this machine with the snapshot of {path} from {name}.',
+    exportText: 'Starts a new ensemble on this machine with {path} from {file}. It gets the file’s passwords and ACLs.',
     exactHint: 'If this is off, the ensemble gets the real passwords, and the snapshot’s ACLs may lock you out.',
     submit: 'Start ensemble',
     redact: 'Replace secrets',
