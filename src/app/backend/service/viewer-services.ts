@@ -88,7 +88,7 @@ function createViewerPorts(
       set: deny,
       remove: ignore,
     },
-    transfer: { tools: ports.transfer.tools, files, jobs: folder, history: folder, knownFiles: folder.log('') },
+    transfer: { tools: ports.transfer.tools, files, jobs: folder, history: folder, knownFiles: log() },
     ...(openRoute && {
       openRoute: ({ name, access, secrets }) =>
         openRoute({ name, access, secrets, localEnsembleDirectory: localDirectories.get(name) }),
