@@ -61,7 +61,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
   async function runCommand(name: string): Promise<void> {
     await expectWindowInFront(session);
     await session.pressKeys('ctrl+shift+p');
-    await page.getByRole('dialog').waitFor();
+    await page.getByRole('listbox').waitFor();
     await session.typeText(name);
     await page.getByRole('option', { name, selected: true }).waitFor();
     await session.pressKeys('Return');

@@ -131,9 +131,9 @@ for (const name of ['firefox', 'webkit'] as const)
       await browser.waitFor('[aria-label=Panel]', '/text/child');
 
       await session.pressKeys('F1');
-      await browser.waitFor('[role=dialog] input:focus');
+      await browser.waitFor('.navigation input:focus');
       await session.typeText('Export');
-      await eventually(async () => expect(await browser.run('return document.activeElement.value')).toBe('Export'));
+      await eventually(async () => expect(await browser.run('return document.activeElement.value')).toBe('>Export'));
       await browser.click('[role=option]', 'Export…');
       const readFileName = 'return document.querySelector("[role=dialog] input")?.value';
       await eventually(async () => expect(await browser.run(readFileName)).toMatch(/\.jsonl\.gz$/));

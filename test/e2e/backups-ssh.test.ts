@@ -51,7 +51,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo', 'sshd'], 'a
     await api.call('connections.close', { connectionId });
     await api.call('profiles.remove', { id: profileId });
     await page.keyboard.press('F1');
-    await page.getByRole('dialog').getByRole('combobox').fill('Open backup archive');
+    await page.keyboard.insertText('Open backup archive');
     await page.keyboard.press('Enter');
     await fill('Archive folder', archive);
     await page.keyboard.press('Enter');

@@ -17,7 +17,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the proto
     const { page, app } = await suite.open(undefined, { environment: 'local' });
     await waitUntilConnected(page);
     await page.keyboard.press('ControlOrMeta+Shift+P');
-    await page.getByRole('dialog').getByRole('combobox').fill('Paxos');
+    await page.keyboard.insertText('Paxos');
     await page.keyboard.press('Enter');
     const column = (name: string) => page.getByRole('region', { name, exact: true });
     const choose = (name: string) => page.getByRole('radio', { name, exact: true }).click();

@@ -181,7 +181,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the key/value table on the emb
     await getTreeRow(page, '/shop').waitFor();
     // The palette opens the tab `configuration`, which older saved layouts also contain.
     await page.keyboard.press('F1');
-    await page.getByRole('dialog').getByRole('combobox').fill('Show configuration table');
+    await page.keyboard.insertText('Show configuration table');
     await page.getByRole('option', { name: 'Show configuration table' }).click();
     await configurationView(page).getByRole('heading', { name: '5 values below /shop' }).waitFor();
     expect(await page.getByRole('tab', { name: 'Configuration' }).count()).toBe(0);

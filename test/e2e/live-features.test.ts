@@ -22,7 +22,7 @@ const CONTENDER = { ephemeral: true, sequence: true, makepath: true };
 
 async function showView(page: Page, name: string) {
   await page.keyboard.press('Control+Shift+P');
-  await page.getByRole('dialog').getByRole('combobox').fill(`Show ${name}`);
+  await page.keyboard.insertText(`Show ${name}`);
   await page.keyboard.press('Enter');
   return page.getByRole('region', { name, exact: true });
 }

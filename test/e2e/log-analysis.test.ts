@@ -173,7 +173,7 @@ describeWithPrerequisites(['chromium'], 'log analysis', () => {
     await captureScreenshotVariants(app, page, 'logs-untimed');
     await click('Start page');
     await page.keyboard.press('F1');
-    await page.getByRole('dialog').getByRole('combobox').fill('root cause');
+    await page.keyboard.insertText('root cause');
     await page.getByRole('option', { name: 'Analyse logs' }).click();
     await waitForText('Likely root cause');
     expect(opened.complaints).toEqual([]);

@@ -222,7 +222,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await getZnodeDetailPane(page, PATHS[0]!).waitFor();
 
     await page.keyboard.press('ControlOrMeta+Shift+P');
-    await dialog.getByRole('combobox').fill('Show size analysis');
+    await page.keyboard.insertText('Size analysis');
     await page.keyboard.press('Enter');
     const space = view(page, 'Size analysis');
     await space.getByText('The data of /blobs/catalogue is 900 kB, which is 86% of jute.maxbuffer').waitFor();

@@ -98,7 +98,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     await page.getByRole('tab', { name: 'Search' }).click();
     await suite.other.set('/jobs/done/3', 'running again');
     await page.keyboard.press('ControlOrMeta+Shift+P');
-    await dialog.getByRole('combobox').fill('Delete');
+    await page.keyboard.insertText('Delete');
     await dialog
       .getByRole('option', { name: /^Delete/ })
       .first()

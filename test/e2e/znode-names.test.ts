@@ -130,7 +130,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'znode nam
       if (name === 'Sessions') await getView(name).getByRole('button', { name: /^0x/ }).first().click();
       await checkView(name, getView(name));
     }
-    await runPaletteCommand(page, 'Show size analysis');
+    await runPaletteCommand(page, 'Size analysis');
     await page.getByRole('button', { name: 'Scan all znodes' }).click();
     await page.locator('.which').getByText('Largest znodes').click();
     await checkView('size', getView('Size analysis'));

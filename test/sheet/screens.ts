@@ -191,7 +191,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     sharing: openDialog(englishMessages.connectionFiles.command.importConnections),
     settings: openDialog(command.settings),
     palette: [pressKey('F1')],
-    synonyms: [pressKey('F1'), ({ page }) => page.getByRole('dialog').getByRole('combobox').fill('restore')],
+    synonyms: [pressKey('F1'), ({ page }) => page.keyboard.insertText('restore')],
     path: [pressKey('ControlOrMeta+k')],
     split: [openNode(SAMPLE_NODE_PATH), openTab('Data'), runCommand(command.splitEditor)],
     joined: [runCommand(command.joinGroups)],

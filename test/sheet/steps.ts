@@ -9,7 +9,7 @@ export const runCommand =
   (name: string): Step =>
   async ({ page }) => {
     await page.keyboard.press('F1');
-    await page.getByRole('dialog').getByRole('combobox').fill(name);
+    await page.keyboard.insertText(name);
     await page.getByRole('option', { name }).first().click();
   };
 export const clickButton =

@@ -4,7 +4,7 @@
  */
 
 import { join } from 'node:path';
-import { app, ipcMain, Menu, nativeTheme, powerMonitor, safeStorage, shell, type BrowserWindow } from 'electron';
+import { app, BrowserWindow, ipcMain, Menu, nativeTheme, powerMonitor, safeStorage, shell } from 'electron';
 import { defineMessages } from '../../core/base/keyed-message.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { DESKTOP_TEXTS } from '../../app/shared/contract/desktop-texts.ts';
@@ -199,6 +199,7 @@ function compose(
     language: app.getLocale(),
     dialogs,
     checkForUpdates,
+    getWindow: () => BrowserWindow.getAllWindows()[0],
   });
   return composeApp({
     chooseFile: dialogs.chooseExportFile,

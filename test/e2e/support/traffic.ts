@@ -31,7 +31,7 @@ export async function startTrafficLoad(connectString: string): Promise<() => Pro
 export async function openTrafficTab(page: Page): Promise<void> {
   await waitUntilConnected(page);
   await page.keyboard.press('F1');
-  await page.getByRole('dialog').getByRole('combobox').fill('tcpdump');
+  await page.keyboard.insertText('tcpdump');
   await page.getByRole('option', { name: 'Show traffic' }).click();
 }
 

@@ -232,6 +232,11 @@ function save(overwrite: boolean): void {
 }
 
 useCommandHandler('save', () => save(false));
+useCommandHandler(
+  'revertEdits',
+  () => acls.revert(connectionId, path),
+  () => dirty.value,
+);
 useNodeSaveAction({
   canSave: () => canSave.value,
   isSaving: () => isSaving.value,
@@ -245,10 +250,13 @@ useNodeSaveAction({
     <AclReportOrigin :connection-id="connectionId" :path="path" />
     <template v-if="doc && base">
       <NodeTabToolbar>
-        <Button v-if="dirty" size="small" @click="acls.revert(connectionId, path)">{{ t('node.acl.revert') }}</Button>
+        <Button v-if="dirty" size="small" data-command="revertEdits" @click="acls.revert(connectionId, path)">{{
+          t('node.acl.revert')
+        }}</Button>
         <Button
           v-else-if="!isViewer()"
           size="small"
+          data-command="reportAccess"
           @click="dialogs.open({ kind: 'accessReport', connectionId, path })"
         >
           {{ t('command.reportAccess') }}

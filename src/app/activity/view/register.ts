@@ -63,8 +63,6 @@ registerView('activity', {
 
 registerView('compare', {
   title: 'view.compare.name',
-  commandTitle: 'view.compare.show',
-  keywords: ['diff', 'compare', '对比', '差异'],
   order: 85,
   icon: GitCompare,
   location: 'tab',

@@ -9,15 +9,21 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore, TEMPORARY_WRITE_ACCESS_MINUTES } from './stores/connections.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import Button from '../../shared/view/components/base/Button.vue';
+import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
 import ConfirmDialog from '../../shared/view/components/base/ConfirmDialog.vue';
 import { isViewer } from '../../shared/view/base/viewer.ts';
 
-const { connectionId } = defineProps<{ connectionId: string }>();
+const { connectionId, handlesCommand = false } = defineProps<{
+  connectionId: string;
+  /** Whether this button also answers the command, which is meant for the focused connection. */
+  handlesCommand?: boolean;
+}>();
 const { t } = useText();
 const connections = useConnectionsStore();
 const toasts = useToastsStore();
 const isConfirming = ref<boolean>(false);
 const connection = computed(() => connections.byId.get(connectionId));
+const isOffered = computed(() => connection.value?.readOnly === true && !connection.value.source && !isViewer());
 
 function ask(): void {
   isConfirming.value = true;
@@ -29,10 +35,12 @@ async function allowWrites(): Promise<void> {
     .allowWrites(connectionId, true)
     .catch((thrown: unknown) => toasts.showError(t('connection.permit.failed'), thrown));
 }
+
+if (handlesCommand) useCommandHandler('allowWrites', ask, () => isOffered.value);
 </script>
 
 <template>
-  <template v-if="connection?.readOnly && !connection.source && !isViewer()">
+  <template v-if="connection && isOffered">
     <slot :ask="ask"
       ><Button size="small" :icon="LockOpen" @click="ask">{{ t('connection.permit.offer') }}</Button></slot
     >

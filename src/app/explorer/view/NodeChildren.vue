@@ -7,6 +7,7 @@ import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import { getServerValue, type NodeEditorState } from '../../znodes/view/stores/node.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
+import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
 import SegmentedSwitch from '../../shared/view/components/base/SegmentedSwitch.vue';
 import ChildrenTab from './ChildrenTab.vue';
 import { childrenModeExtensions } from '../../znodes/view/extensions.ts';
@@ -29,12 +30,25 @@ const options = computed(() => [
   ...childrenModeExtensions.items.map(({ id, label }) => ({ value: id, label: t(label) })),
 ]);
 const addedMode = computed(() => childrenModeExtensions.items.find(({ id }) => id === mode.value));
+
+function switchMode(): void {
+  const modes = options.value.map(({ value }) => value);
+  mode.value = modes[(modes.indexOf(mode.value) + 1) % modes.length] ?? mode.value;
+}
+
+useCommandHandler('switchChildrenMode', switchMode, () => options.value.length > 1);
 </script>
 
 <template>
   <div class="children-modes">
     <NodeTabToolbar>
-      <SegmentedSwitch v-if="options.length > 1" v-model="mode" :label="t('node.children.mode')" :options="options" />
+      <SegmentedSwitch
+        v-if="options.length > 1"
+        v-model="mode"
+        :label="t('node.children.mode')"
+        :options="options"
+        data-command="switchChildrenMode"
+      />
     </NodeTabToolbar>
     <component
       :is="addedMode.component"

@@ -12,6 +12,8 @@ import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-res
 import type { DisplayedSyntaxError } from '../../values/view/use-syntax-check.ts';
 import type { ValueEditorModel } from './use-value-editor-model.ts';
 
+const NEAR_LIMIT_FRACTION = 0.8;
+
 const { view, data, access, encoding } = defineProps<{
   view: ValueEditorModel;
   data: ZnodeValueBytes;
@@ -33,14 +35,17 @@ const formatLabels = computed(() => {
   if (data === null) return [t('node.data.kinds.null')];
   if (data.length === 0) return [t('node.data.kinds.empty')];
   const name = t(`node.data.kinds.${kind === 'null' || kind === 'empty' ? 'text' : kind}`);
-  if (view.shown.value.mode === 'hex') return [name];
+  // The control beside these labels already names the detected format.
+  const names = view.mode.value === 'auto' && kind !== 'binary' ? [] : [name];
+  if (view.shown.value.mode === 'hex') return names;
   const ending = t(`node.data.lineEndings.${view.lineEnding.value}`);
-  return [name, encoding ?? t('node.data.encoding'), view.bom.value ? t('node.data.bom') : '', ending].filter(
+  return [...names, encoding ?? t('node.data.encoding'), view.bom.value ? t('node.data.bom') : '', ending].filter(
     (label) => label !== '',
   );
 });
 const size = computed(() => data?.length ?? 0);
 const sizeFraction = computed(() => Math.min(1, access.maxDataBytes === 0 ? 1 : size.value / access.maxDataBytes));
+const isNearLimit = computed(() => sizeFraction.value > NEAR_LIMIT_FRACTION);
 const sizeTitle = computed(() =>
   t('node.data.sizeTitle', { max: number(access.maxDataBytes), limit: number(access.juteMaxBuffer) }),
 );
@@ -48,7 +53,8 @@ const sizeTitle = computed(() =>
 
 <template>
   <footer class="status view-footer">
-    <span v-for="label in formatLabels" :key="label">{{ label }}</span>
+    <slot name="controls" />
+    <span v-for="label in formatLabels" :key="label" class="spare">{{ label }}</span>
     <button
       v-if="problem"
       type="button"
@@ -61,13 +67,14 @@ const sizeTitle = computed(() =>
     <slot />
     <span class="grow" />
     <span v-if="exitHint && !problem" class="truncate" aria-hidden="true">{{ exitHint }}</span>
-    <span v-if="cursor" class="numeric">{{ cursor }}</span>
+    <span v-if="cursor" class="numeric spare">{{ cursor }}</span>
     <span v-if="!Number.isFinite(access.maxDataBytes)" class="numeric">{{ bytes(size) }}</span>
     <Tooltip v-else side="top" :text="sizeTitle">
-      <span class="size numeric" :class="{ over: tooLarge, near: sizeFraction > 0.8 }" tabindex="0">
+      <span v-if="isNearLimit" class="size numeric" :class="{ over: tooLarge }" tabindex="0">
         <span class="meter" aria-hidden="true"><span :style="{ width: `${sizeFraction * 100}%` }" /></span>
         {{ t('node.data.size', { size: bytes(size), max: bytes(access.maxDataBytes) }) }}
       </span>
+      <span v-else class="numeric spare" tabindex="0">{{ bytes(size) }}</span>
     </Tooltip>
   </footer>
 </template>
@@ -75,6 +82,14 @@ const sizeTitle = computed(() =>
 <style scoped>
 .status {
   overflow-x: clip;
+  container: data-footer / inline-size;
+}
+
+/* The controls, a syntax error and the secrets' button need the room more. */
+@container data-footer (width < 480px) {
+  .spare {
+    display: none;
+  }
 }
 
 .problem {
@@ -102,10 +117,6 @@ const sizeTitle = computed(() =>
 .meter span {
   display: block;
   height: 100%;
-  background: var(--text-faint);
-}
-
-.near .meter span {
   background: var(--warning);
 }
 

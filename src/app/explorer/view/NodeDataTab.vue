@@ -3,7 +3,7 @@
  * Shows and edits a znode's data. One instance serves all znodes of an editor group, so the state of a znode belongs in
  * its `DataTabModel`, and a child component with state of its own needs the tab's key.
  */
-import { Eye, EyeOff, FileCog, FileDiff, Search, Undo2, WrapText } from '@lucide/vue';
+import { Eye, EyeOff, FileCog, FileDiff, Search, Undo2 } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef } from 'vue';
 import MonacoEditor from '../../values/view/editor/MonacoEditor.vue';
 import type { EditorKeyboardState } from '../../values/view/editor/tab-focus-escape.ts';
@@ -26,13 +26,13 @@ import { isSecretZnode } from '../../values/view/hidden-secrets.ts';
 import NodeDataNotes from './NodeDataNotes.vue';
 import NodeDataStatusBar from './NodeDataStatusBar.vue';
 import NodeDataViewer from './NodeDataViewer.vue';
-import ValueLayoutSwitch from './ValueLayoutSwitch.vue';
+import ValueDisplayControls from './ValueDisplayControls.vue';
 import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import NodeTabToolbar from '../../znodes/view/NodeTabToolbar.vue';
 import NodeReadInfo from './NodeReadInfo.vue';
 import { useNodeSaveAction } from '../../znodes/view/node-save-action.ts';
 import SaveReviewDialog from '../../znodes/view/SaveReviewDialog.vue';
-import ViewModeSelect from './ViewModeSelect.vue';
+import { useDataTabCommands } from './use-data-tab-commands.ts';
 import type { ZnodeTab } from './znode-tab.ts';
 import { getWriteUnlock } from '../../connections/view/stores/connections.ts';
 import { listDraftWarnings } from './use-save-node-value.ts';
@@ -77,15 +77,18 @@ const exitHint = computed(() =>
 );
 
 const editActions = computed(() => {
-  if (!dirty.value && !access.value.canEdit) return [];
   const review = (): void => void model.value.review();
   const revert = (): void => void nodes.revert(doc.value.connectionId, doc.value.path);
   return [
-    { id: 'diff', icon: FileDiff, label: t('node.data.showDiff'), disabled: !model.value.canSave, run: review },
-    { id: 'revert', icon: Undo2, label: t('node.data.revert'), disabled: !dirty.value, run: revert },
+    { id: 'showDiff', icon: FileDiff, label: t('node.data.showDiff'), disabled: !model.value.canSave, run: review },
+    { id: 'revertEdits', icon: Undo2, label: t('node.data.revert'), disabled: !dirty.value, run: revert },
   ];
 });
 const getMenu = () => joinMenuGroups([dirty.value ? editActions.value : [], model.value.menu]);
+useDataTabCommands(
+  () => tab.data,
+  () => editActions.value,
+);
 const save = (): void => void model.value.save();
 useCommandHandler('save', save);
 // This stays enabled while a znode loads, because each change of a command's state rebuilds the native menus.
@@ -105,43 +108,31 @@ useNodeSaveAction({
 <template>
   <div class="data-tab">
     <NodeTabToolbar>
-      <ViewModeSelect
-        :model-value="view.mode.value"
-        :view="view"
-        :has-reading="model.binaryAsJson !== null"
-        :is-loading="!doc.base"
-        :disabled="!doc.base || model.encodingError !== null"
-        @update:model-value="model.setMode"
-      />
-      <ValueLayoutSwitch
-        v-if="doc.base && model.layouts.length > 1"
-        v-model="model.layout"
-        :layouts="model.layouts"
-        :decodes="isProperties"
-      />
-      <template v-if="!showsViewer">
+      <div class="data-tools hstack gap-1">
+        <!-- Their room is reserved before the first edit, because a toolbar that grows can wrap and move the text. -->
+        <div class="edit-actions hstack gap-1" :class="{ reserved: !dirty }">
+          <Button
+            v-for="{ id, label, disabled, run } in editActions"
+            :key="id"
+            size="small"
+            variant="ghost"
+            :disabled="disabled"
+            :data-command="id"
+            @click="run"
+          >
+            {{ label }}
+          </Button>
+        </div>
         <IconButton
-          :icon="WrapText"
-          :label="t('node.data.wrap')"
-          :pressed="inspector.preferences.wrapsLines"
-          :disabled="!doc.base || (view.longLine.value && view.formatted.value === null)"
-          @click="inspector.toggleWrapping"
+          :icon="Search"
+          :label="t('node.data.find')"
+          :disabled="!doc.base || showsViewer"
+          data-command="find"
+          @click="editor?.find()"
         />
-        <IconButton :icon="Search" :label="t('node.data.find')" :disabled="!doc.base" @click="editor?.find()" />
-      </template>
-      <DropdownMenu :items="getMenu">
-        <IconButton :icon="FileCog" :label="t('node.data.more')" :disabled="!doc.base" />
-      </DropdownMenu>
-      <!-- These are there before the first edit, because a toolbar that grows can wrap and move the text. -->
-      <div v-if="editActions.length > 0" class="edit-actions hstack gap-1">
-        <IconButton
-          v-for="{ id, icon, label, disabled, run } in editActions"
-          :key="id"
-          :icon="icon"
-          :label="label"
-          :disabled="disabled"
-          @click="run"
-        />
+        <DropdownMenu :items="getMenu" align="end">
+          <IconButton :icon="FileCog" :label="t('node.data.more')" :disabled="!doc.base" />
+        </DropdownMenu>
       </div>
     </NodeTabToolbar>
     <div v-if="!doc.base" class="editor"><LoadingIndicator /></div>
@@ -205,18 +196,27 @@ useNodeSaveAction({
       :encoding="encoding ? VALUE_LAYER_CODECS[encoding].label : null"
       @go-to="(line, column) => editor?.goTo(line, column)"
     >
+      <template #controls>
+        <ValueDisplayControls
+          :model="model"
+          :decodes-escapes="isProperties"
+          :shows-viewer="showsViewer"
+          @layout="model.layout = $event"
+        />
+      </template>
       <button
         v-if="model.secrets.present.value"
         :key="tab.id"
         type="button"
         class="secrets link hstack gap-1"
+        data-command="toggleSecrets"
         :title="t(hidesSecrets ? 'value.secrets.hidden' : 'value.secrets.shown')"
         @click="model.secrets.revealed.value = hidesSecrets"
       >
         <component :is="hidesSecrets ? Eye : EyeOff" :size="12" aria-hidden="true" />
         {{ t(hidesSecrets ? 'value.secrets.show' : 'value.secrets.hide') }}
       </button>
-      <span v-if="view.canEditFormatted.value && dirty && !model.problem">{{
+      <span v-if="view.canEditFormatted.value && dirty && !model.problem" class="truncate">{{
         t(isProperties ? 'node.data.savedEscaped' : 'node.data.savedPacked')
       }}</span>
       <NodeReadInfo v-if="!inspector.isShownOn('data')" :connection-id="doc.connectionId" :value="doc.base" />
@@ -282,8 +282,12 @@ useNodeSaveAction({
   min-height: 66px;
 }
 
+.reserved {
+  visibility: hidden;
+}
+
 /* The data menu has these actions too. */
-@container znode (width < 560px) {
+@container znode (width < 640px) {
   .edit-actions {
     display: none;
   }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The header of the znode editor: the path as its title, the toolbar, and the status line in the default slot. */
-import { Ellipsis, Plus, RefreshCw, Save, ChevronDown } from '@lucide/vue';
-import { computed, useTemplateRef, nextTick } from 'vue';
+import { Ellipsis, Plus, Save, ChevronDown } from '@lucide/vue';
+import { computed, nextTick } from 'vue';
 import { isEphemeralStat } from '#core/model/stat.ts';
 import { formatZnodeLabel, formatZnodePath } from '#core/values/readable-names.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -13,12 +13,15 @@ import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
 import Spinner from '../../shared/view/components/base/Spinner.vue';
 import { getCommandDefinition } from '../../shared/view/base/commands.ts';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
-import { joinMenuGroups, type MenuAction, type MenuItem } from '../../shared/view/components/base/menu-item.ts';
+import type { MenuAction, MenuItem } from '../../shared/view/components/base/menu-item.ts';
 import type { NodeSaveAction } from '../../znodes/view/node-save-action.ts';
 import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import { useNodeMenu } from './use-node-menu.ts';
 import { focusEditor } from '../../workbench/view/editor-focus.ts';
 import { SNAPSHOT_MENU_COMMANDS } from './node-menu-layout.ts';
+
+/** A watch still reports the creation of a znode that does not exist, and its history can restore it. */
+const NEEDS_EXISTING_ZNODE = ['createChild', 'snapshotNode', 'cutNodes', 'copyNodes', 'renameNode', 'deleteNode'];
 
 const { doc, access, saveAction } = defineProps<{
   doc: NodeEditorState;
@@ -29,7 +32,7 @@ const emit = defineEmits<{ refresh: [] }>();
 const { t, tryTranslate } = useText();
 const commands = useCommandsStore();
 const tree = useTreeStore();
-const { buildToolbar, buildHeaderGroups } = useNodeMenu();
+const { buildToolbar, buildMenu } = useNodeMenu();
 
 // `doc` is replaced by every read and keystroke, which must not rebuild the menus.
 const connectionId = computed(() => doc.connectionId);
@@ -44,12 +47,11 @@ const segments = computed(() => {
 const isAbsent = computed(() => doc.gone || (doc.base === null && doc.failure?.code === 'NoNode'));
 const isEphemeral = computed(() => isEphemeralStat(doc.base?.stat));
 const getTarget = () => ({ connectionId: connectionId.value, path: path.value });
-// A watch on a znode that does not exist is still useful, because it reports the znode's creation.
 const disableIfImpossible = (action: MenuAction): MenuAction => ({
   ...action,
   disabled:
     action.disabled === true ||
-    (isAbsent.value && action.id !== 'watchNode' && action.id !== 'unwatchNode') ||
+    (isAbsent.value && NEEDS_EXISTING_ZNODE.includes(action.id)) ||
     (isEphemeral.value && action.id === 'createChild'),
 });
 const actions = computed(() => buildToolbar(getTarget()).map(disableIfImpossible));
@@ -62,24 +64,13 @@ const buttonActions = computed(() =>
 );
 // A znode that has been deleted can still be restored.
 const getSnapshotMenu = () => buildToolbar(getTarget()).filter(({ id }) => SNAPSHOT_MENU_COMMANDS.includes(id));
-const buttons = useTemplateRef<HTMLElement>('buttons');
 
-/** A narrow group hides the buttons, so its menu has their actions too. */
-function getMenu(): MenuItem[] {
-  const refresh: MenuAction = {
-    id: 'refresh',
-    label: t('common.refresh'),
-    icon: RefreshCw,
-    keys: commands.getShortcutLabel('refresh'),
-    run: () => emit('refresh'),
-  };
-  const { groups, destructive } = buildHeaderGroups(getTarget());
-  return joinMenuGroups([
-    [...(buttons.value?.offsetParent === null ? actions.value : []), ...(access.capabilities.watch ? [refresh] : [])],
-    ...groups,
-    destructive.map(disableIfImpossible),
-  ]);
-}
+/** Here, Refresh reads what the pane shows, and not the tree's rows. */
+const adjustAction = (action: MenuAction): MenuAction =>
+  action.id === 'refreshBranch'
+    ? { ...action, keys: commands.getShortcutLabel('refresh'), run: () => emit('refresh') }
+    : disableIfImpossible(action);
+const getMenu = (): MenuItem[] => buildMenu(getTarget(), adjustAction);
 const canSave = computed(() => saveAction?.canSave() ?? false);
 
 /** The button is about to be disabled, so the editor gets the focus first. A review then returns it there. */
@@ -108,14 +99,27 @@ async function save(): Promise<void> {
     </h2>
     <slot />
     <div class="toolbar hstack gap-1" role="group" :aria-label="t('node.toolbar.label')">
-      <div ref="buttons" class="buttons hstack gap-1">
+      <div class="buttons hstack gap-1">
         <!-- Watch and Unwatch are one button, which keeps the focus. -->
         <template
           v-for="{ id, icon, label, disabled, run } in buttonActions"
           :key="id === 'unwatchNode' ? 'watchNode' : id"
         >
-          <IconButton v-if="id === 'createChild'" :icon="Plus" :label="label" :disabled="disabled" @click="run()" />
-          <Button v-else-if="!SNAPSHOT_MENU_COMMANDS.includes(id)" :icon="icon" :disabled="disabled" @click="run()">
+          <IconButton
+            v-if="id === 'createChild'"
+            :icon="Plus"
+            :label="label"
+            :disabled="disabled"
+            :data-command="id"
+            @click="run()"
+          />
+          <Button
+            v-else-if="!SNAPSHOT_MENU_COMMANDS.includes(id)"
+            :icon="icon"
+            :disabled="disabled"
+            :data-command="id"
+            @click="run()"
+          >
             {{ label }}
           </Button>
           <DropdownMenu v-if="id === 'snapshotNode'" :items="getSnapshotMenu" align="end">
@@ -139,6 +143,7 @@ async function save(): Promise<void> {
               ? access.readOnlyReason
               : t('node.data.notConnected')
         "
+        data-command="save"
         @click="save"
       >
         {{ t('node.data.save') }}

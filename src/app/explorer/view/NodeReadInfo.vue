@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Shows the version of a znode, when it was read, and from which server or file. */
+/** Shows when a znode was read, and from which server or file. */
 import { computed } from 'vue';
 import type { NodeReadResult } from '../../znodes/contract/nodes.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
@@ -15,17 +15,17 @@ const { time, dateTime } = useFormat();
 const connections = useConnectionsStore();
 
 const text = computed(() => {
-  const { stat, read, newest } = value;
+  const { read, newest } = value;
   const { source } = connections.byId.get(connectionId) ?? {};
   if (source !== undefined) return formatFileInfo(source.atMs);
-  const params = { version: stat.version, time: time(read.atMs), server: read.server };
+  const params = { time: time(read.atMs), server: read.server };
   return t(newest === true ? 'node.newestInfo' : 'node.readInfo', params);
 });
 
 function formatFileInfo(atMs: number | null): string {
   const file = value.read.server;
   if (value.noStat === true || atMs === null) return t('file.readInfoForeign', { file });
-  return t('file.readInfo', { version: value.stat.version, time: dateTime(Number(value.stat.mtime)), file });
+  return t('file.readInfo', { time: dateTime(Number(value.stat.mtime)), file });
 }
 </script>
 

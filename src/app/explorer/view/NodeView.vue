@@ -81,6 +81,11 @@ for (const [command, subTab] of SUB_TAB_COMMANDS)
     },
     () => tab.value?.tabs.some(({ value }) => value === subTab) === true,
   );
+useCommandHandler(
+  'toggleInspector',
+  () => inspector.toggle(pane.value),
+  () => tab.value?.canInspect === true,
+);
 useCommandHandler('refresh', () => tab.value?.refresh());
 useCommandHandler(
   'readNewest',
@@ -127,6 +132,7 @@ useCommandHandler(
               :icon="PanelRight"
               :label="t(inspector.isShownOn(pane) ? 'node.inspector.hide' : 'node.inspector.show')"
               :disabled="!tab.canInspect"
+              data-command="toggleInspector"
               @click="inspector.toggle(pane)"
             />
           </div>
@@ -276,8 +282,15 @@ useCommandHandler(
   border-bottom: 0;
 }
 
-/* The tools of some znodes would fit next to the tabs here, but the content must start at the same height for all. */
+/* The tools would fit next to the tabs of some znodes here, but the content must start at the same height for all. */
 @container znode (width < 816px) {
+  .end:has(.tools:not(:empty)):not(:has(.data-tools)) {
+    flex-basis: 100%;
+    justify-content: flex-end;
+  }
+}
+
+@container znode (width < 500px) {
   .end:has(.tools:not(:empty)) {
     flex-basis: 100%;
     justify-content: flex-end;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The znode tree with its toolbar, filter, sort options and context menu. */
-import { Columns2, Ellipsis, ListFilter, RefreshCw, SearchX, SquarePlus, X } from '@lucide/vue';
+import { Ellipsis, ListFilter, SearchX, X } from '@lucide/vue';
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { ConnectionState } from '../../connections/contract/connections.ts';
 import { EMPTY_ROW_SELECTION, pruneRowSelection, type RowSelection } from '../../shared/view/base/row-selection.ts';
@@ -14,7 +14,7 @@ import ContextMenu from '../../shared/view/components/base/ContextMenu.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
-import { joinMenuGroups, type MenuItem } from '../../shared/view/components/base/menu-item.ts';
+import type { MenuItem } from '../../shared/view/components/base/menu-item.ts';
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
 import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import { useBulkNodeCommands } from './use-bulk-node-commands.ts';
@@ -30,6 +30,8 @@ import TreeToolbar from '../../tree/view/TreeToolbar.vue';
 import { useTreeCommands } from './use-tree-commands.ts';
 import SlotOutlet from '../../shared/view/components/base/SlotOutlet.vue';
 import { useTreeFilter } from '../../tree/view/use-tree-filter.ts';
+import { useTreeOptions } from '../../tree/view/use-tree-options.ts';
+import { focusEditor, useTreeFocusRequest } from '../../workbench/view/editor-focus.ts';
 import { useUnsavedEditsStore } from './stores/unsaved.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
@@ -104,7 +106,7 @@ function onNote(path: string): void {
   else void tree.refresh(path);
 }
 
-const { buildTreeGroups } = useNodeMenu();
+const { buildMenu } = useNodeMenu({ inTree: true });
 const getBulkCommands = useBulkNodeCommands({ inTree: true });
 const selection = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
 const selectionActions = computed(() =>
@@ -141,61 +143,9 @@ function onMenu(path: string | null): void {
 const menu = computed<MenuItem[]>(() => {
   const path = menuPath.value;
   if (path === null) return [];
-  if (selection.value.names.has(path)) return selectionActions.value;
-  return joinMenuGroups([
-    [
-      { id: 'openTab', label: t('tree.menu.openInNewTab'), icon: SquarePlus, run: () => open(path, true) },
-      {
-        id: 'openBeside',
-        label: t('tree.menu.openBeside'),
-        icon: Columns2,
-        run: () => workbench.openBeside(id.value, path),
-      },
-    ],
-    ...buildTreeGroups({ connectionId: id.value, path }),
-    tree.isExtraRoot(path)
-      ? [{ id: 'unroot', label: t('tree.menu.removeRoot'), icon: X, run: () => tree.removeRoot(path) }]
-      : [],
-  ]);
+  return selection.value.names.has(path) ? selectionActions.value : buildMenu({ connectionId: id.value, path });
 });
-
-/** This is computed separately from the menu, so that a change to the rows does not render the whole pane again. */
-const sortOrder = computed(() => {
-  void tree.version.value;
-  return tree.model.order;
-});
-const options = computed<MenuItem[]>(() => {
-  const order = sortOrder.value;
-  return [
-    { id: 'refresh', label: t('tree.refreshAll'), icon: RefreshCw, run: () => void tree.refreshAll() },
-    { kind: 'separator', id: 's1' },
-    {
-      id: 'natural',
-      label: t('tree.sortNatural'),
-      checked: order.by === 'natural',
-      run: () => void tree.setOrder({ ...order, by: 'natural' }),
-    },
-    {
-      id: 'unit',
-      label: t('tree.sortCodeUnit'),
-      checked: order.by === 'codeUnit',
-      run: () => void tree.setOrder({ ...order, by: 'codeUnit' }),
-    },
-    { kind: 'separator', id: 's2' },
-    {
-      id: 'case',
-      label: t('tree.sortIgnoreCase'),
-      checked: order.ignoreCase,
-      run: () => void tree.setOrder({ ...order, ignoreCase: !order.ignoreCase }),
-    },
-    {
-      id: 'descending',
-      label: t('tree.sortDescending'),
-      checked: order.descending,
-      run: () => void tree.setOrder({ ...order, descending: !order.descending }),
-    },
-  ];
-});
+const options = useTreeOptions(tree);
 
 const { onKey: onTreeKey, findToolbarAction } = useTreeCommands({
   connection: () => connection,
@@ -235,6 +185,8 @@ watch(
   { flush: 'sync' },
 );
 useCommandHandler('focusTree', () => showAndFocus(() => (list.value ?? filterInput.value)?.focus()));
+useTreeFocusRequest(connection.connectionId, () => list.value?.focus());
+useCommandHandler('collapseAll', () => tree.collapseAll());
 useCommandHandler('filterTree', () => showAndFocus(() => filterInput.value?.select()));
 </script>
 
@@ -295,6 +247,7 @@ useCommandHandler('filterTree', () => showAndFocus(() => filterInput.value?.sele
           :chroot="connection.chroot === '/' ? '' : connection.chroot"
           :class="{ idle: getConnectionHealth(connection) !== 'fine' }"
           @open="open"
+          @enter="focusEditor()"
           @keep-if-leaf="(path, isLeaf) => workbench.pinTabProvisionally(id, path, isLeaf)"
           @note="onNote"
           @menu="onMenu"

@@ -6,11 +6,10 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import Select from '../../shared/view/components/base/Select.vue';
 import type { ValueEditorModel } from './use-value-editor-model.ts';
 
-const { view, hasReading, isLoading } = defineProps<{
+const { view, hasReading } = defineProps<{
   view: ValueEditorModel;
   /** Whether the value is in a binary format that is displayed as JSON. */
   hasReading: boolean;
-  isLoading: boolean;
   disabled: boolean;
 }>();
 const mode = defineModel<ValueViewMode>({ required: true });
@@ -27,7 +26,7 @@ const options = computed(() =>
   VALUE_VIEW_MODES.map((value) => ({
     value,
     label:
-      value === 'auto' && !isLoading
+      value === 'auto'
         ? t('node.data.autoAs', { mode: t(`node.data.modes.${autoMode.value}`) })
         : t(`node.data.modes.${value}`),
   })),
@@ -35,19 +34,5 @@ const options = computed(() =>
 </script>
 
 <template>
-  <Select
-    v-model="mode"
-    class="mode"
-    hide-label
-    size="small"
-    :label="t('node.data.mode')"
-    :options="options"
-    :disabled="disabled"
-  />
+  <Select v-model="mode" hide-label size="small" :label="t('node.data.mode')" :options="options" :disabled="disabled" />
 </template>
-
-<style scoped>
-.mode {
-  width: 140px;
-}
-</style>

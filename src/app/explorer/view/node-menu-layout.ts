@@ -1,11 +1,10 @@
-/** Arranges the znode commands into a short menu with submenus. */
-
-export type NodeSubmenuName = 'copy' | 'transfer' | 'history' | 'access' | 'view';
+/** Arranges the znode commands. The tree, the header of the znode editor and the menu bar all show this one menu. */
 
 export interface NodeMenuLayout<Id extends string> {
-  /** The commands that the menu shows directly. */
-  readonly main: readonly Id[];
-  readonly submenus: readonly { readonly name: NodeSubmenuName; readonly ids: readonly Id[] }[];
+  /** The groups that the menu shows directly. */
+  readonly main: readonly (readonly Id[])[];
+  /** The groups under More. */
+  readonly more: readonly (readonly Id[])[];
 }
 
 /** In the toolbar, these are in a menu beside the Snapshot button. */
@@ -20,38 +19,28 @@ export const NODE_TOOLBAR_COMMANDS: readonly string[] = [
   'createChild',
 ];
 
-/** These commands have their own group in the tree's menu. Tables and the znode editor do not offer them. */
+/** Tables do not offer these commands for their checked rows. */
 export const CLIPBOARD_COMMANDS: readonly string[] = ['cutNodes', 'copyNodes', 'pasteNodes'];
 
-/** The everyday commands. In the tree's menu, those of `EDIT_COMMANDS` follow the clipboard's. */
-const MAIN_COMMANDS = [
-  'createChild',
-  'searchBelow',
-  'changesSince',
-  'watchNode',
-  'exportNode',
-  'renameNode',
-  'deleteNode',
-];
-export const EDIT_COMMANDS: readonly string[] = ['renameNode', 'deleteNode'];
-
-/** The other commands, by purpose. */
-const SUBMENUS: readonly { readonly name: NodeSubmenuName; readonly ids: readonly string[] }[] = [
-  { name: 'copy', ids: ['copyPath', 'copyName'] },
-  { name: 'transfer', ids: ['importNode', 'duplicateNodes', 'copyNode', 'moveNode', 'compareNode'] },
-  { name: 'history', ids: ['snapshotNode', 'restoreSnapshot', 'showSnapshots', 'keepHistory', 'subtreeHistory'] },
-  { name: 'access', ids: ['reportAccess', 'setAclBelow', 'editQuota'] },
-  { name: 'view', ids: ['refreshBranch', 'readNewest', 'asConfiguration', 'spaceBelow'] },
+const EVERYDAY_GROUPS = [
+  ['createChild', 'searchBelow', 'watchNode', 'unwatchNode', 'nodeHistory', 'snapshotNode'],
+  ['copyData', 'copyPath', 'exportNode', 'importNode'],
+  [...CLIPBOARD_COMMANDS, 'renameNode', 'deleteNode'],
 ];
 
-/** Puts each command into exactly one place. One without a fixed place goes into "View", so the menu stays short. */
+const MORE_GROUPS = [
+  ['openInNewTab', 'openBeside', 'toggleFavourite', 'copyName', 'copyLink'],
+  ['duplicateNodes', 'copyNode', 'moveNode', 'compareNode', 'undoLastWrite'],
+  ['reportAccess', 'setAclBelow', 'editQuota'],
+  ['asConfiguration', 'spaceBelow', 'refreshBranch', 'readNewest', 'removeRoot'],
+];
+
+/** Puts each command into exactly one place. One without a fixed place goes under More, so the menu stays short. */
 export function layOutNodeMenu<Id extends string>(ids: readonly Id[]): NodeMenuLayout<Id> {
-  const pick = (wanted: readonly string[]): Id[] => wanted.flatMap((each) => ids.filter((id) => id === each));
-  const placed = new Set([...MAIN_COMMANDS, ...SUBMENUS.flatMap((submenu) => submenu.ids)]);
-  const unplaced = ids.filter((id) => !placed.has(id));
-  const submenus = SUBMENUS.map(({ name, ids: wanted }) => ({
-    name,
-    ids: [...pick(wanted), ...(name === 'view' ? unplaced : [])],
-  }));
-  return { main: pick(MAIN_COMMANDS), submenus: submenus.filter((submenu) => submenu.ids.length > 0) };
+  const pick = (groups: readonly (readonly string[])[]): Id[][] =>
+    groups
+      .map((group) => group.flatMap((wanted) => ids.filter((id) => id === wanted)))
+      .filter((group) => group.length > 0);
+  const placed = new Set([...EVERYDAY_GROUPS, ...MORE_GROUPS].flat());
+  return { main: pick(EVERYDAY_GROUPS), more: pick([...MORE_GROUPS, ids.filter((id) => !placed.has(id))]) };
 }

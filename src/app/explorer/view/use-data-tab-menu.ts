@@ -15,9 +15,22 @@ import { pickAndReadLocalFile, saveLocalFileOrShowError } from '../../shared/vie
 import { getTextFormatter } from './use-text-layout.ts';
 import type { ValueEditorModel } from './use-value-editor-model.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
-import { isViewer } from '../../shared/view/base/viewer.ts';
+import { isCommandOffered } from '../../shared/view/base/viewer.ts';
 
-const VIEWER_ITEMS = new Set(['layers', 'download', 'saveContent']);
+/** The IDs of the menu's items. */
+export const DATA_MENU_COMMANDS = [
+  'formatData',
+  'minifyData',
+  'setNull',
+  'setEmpty',
+  'showLayers',
+  'useLf',
+  'useCrlf',
+  'loadDataFile',
+  'saveDataFile',
+  'loadContentFile',
+  'saveContentFile',
+] as const;
 
 interface DataMenuOptions {
   readonly doc: Readonly<Ref<NodeEditorState>>;
@@ -37,12 +50,12 @@ export function useDataTabMenu(options: DataMenuOptions): ComputedRef<MenuItem[]
     ...createFormatItems(options),
     ...createClearItems(options),
     { kind: 'separator', id: 's1' },
-    { id: 'layers', label: t('value.showLayers'), disabled: layerBar.isVisible(), run: layerBar.show },
+    { id: 'showLayers', label: t('value.showLayers'), disabled: layerBar.isVisible(), run: layerBar.show },
     ...createLineEndingItems(options),
     { kind: 'separator', id: 's2' },
     ...createFileItems(options),
   ]);
-  return isViewer() ? computed(() => items.value.filter(({ id }) => VIEWER_ITEMS.has(id))) : items;
+  return computed(() => items.value.filter(({ id }) => isCommandOffered(id)));
 }
 
 function createFormatItems({ view, readOnly }: DataMenuOptions): MenuItem[] {
@@ -65,9 +78,9 @@ function createFormatItems({ view, readOnly }: DataMenuOptions): MenuItem[] {
 
   const disabled = shown.value.textLocked;
   return [
-    { id: 'format', label: t('node.data.format'), disabled, run: () => reformat(formatter) },
+    { id: 'formatData', label: t('node.data.format'), disabled, run: () => reformat(formatter) },
     {
-      id: 'minify',
+      id: 'minifyData',
       label: t('node.data.minify'),
       disabled,
       run: () => reformat(shown.value.mode === 'json' ? (value) => minifyJson(value) : minifyXml),
@@ -80,13 +93,13 @@ function createClearItems({ data, view, layers, readOnly }: DataMenuOptions): Me
   const { t } = useText();
   return [
     {
-      id: 'null',
+      id: 'setNull',
       label: t('node.data.setNull'),
       disabled: readOnly() || data.value === null,
       run: () => view.replaceValue(null),
     },
     {
-      id: 'empty',
+      id: 'setEmpty',
       label: t('node.data.setEmpty'),
       disabled: readOnly() || data.value?.length === 0,
       run: () => layers.replaceStored(new Uint8Array(0)),
@@ -105,13 +118,13 @@ function createLineEndingItems({ view, readOnly, isHex }: DataMenuOptions): Menu
 
   return [
     {
-      id: 'lf',
+      id: 'useLf',
       label: t('node.data.useLf'),
       disabled: locked || view.lineEnding.value !== 'crlf',
       run: () => setLineEnding('lf'),
     },
     {
-      id: 'crlf',
+      id: 'useCrlf',
       label: t('node.data.useCrlf'),
       disabled: locked || view.lineEnding.value !== 'lf',
       run: () => setLineEnding('crlf'),
@@ -153,7 +166,7 @@ function createFileItems({ doc, data, view, layers, readOnly }: DataMenuOptions)
   }
 
   const loadContent = {
-    id: 'loadContent',
+    id: 'loadContentFile',
     label: t('value.loadContent'),
     disabled: readOnly(),
     run: () => void load(view.replaceValue),
@@ -163,16 +176,21 @@ function createFileItems({ doc, data, view, layers, readOnly }: DataMenuOptions)
     const { connectionId, path, draft } = doc.value;
     const stored = computed(() => useNodeStore().doc(connectionId, path)?.base?.data ?? null);
     const disabled = draft !== null || stored.value === null;
-    return [{ id: 'download', label: t('node.data.saveFile'), disabled, run: () => download(stored) }, loadContent];
+    return [{ id: 'saveDataFile', label: t('node.data.saveFile'), disabled, run: () => download(stored) }, loadContent];
   }
   const storedItems: MenuItem[] = [
-    { id: 'load', label: t('node.data.loadFile'), disabled: readOnly(), run: () => void load(layers.replaceStored) },
-    { id: 'download', label: t('node.data.saveFile'), disabled: data.value === null, run: () => download(data) },
+    {
+      id: 'loadDataFile',
+      label: t('node.data.loadFile'),
+      disabled: readOnly(),
+      run: () => void load(layers.replaceStored),
+    },
+    { id: 'saveDataFile', label: t('node.data.saveFile'), disabled: data.value === null, run: () => download(data) },
   ];
   if (layers.opened.value.layers.length === 0) return storedItems;
   return [
     ...storedItems,
     loadContent,
-    { id: 'saveContent', label: t('value.saveContent'), run: () => download(layers.content) },
+    { id: 'saveContentFile', label: t('value.saveContent'), run: () => download(layers.content) },
   ];
 }

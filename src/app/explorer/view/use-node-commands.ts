@@ -20,6 +20,10 @@ import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-t
 import { useStartWatch } from '../../watches/view/use-start-watch.ts';
 import { usePasteStore } from '../../tree/view/stores/paste.ts';
 import { useUndoLastWrite } from '../../activity/view/use-undo-last-write.ts';
+import { useWatchesStore } from '../../watches/view/stores/watches.ts';
+import { useBookmarksStore } from '../../workbench/view/stores/bookmarks.ts';
+import { useCopyLink } from '../../workbench/view/use-copy-link.ts';
+import { useCopyData } from './use-copy-data.ts';
 
 interface NodeRef {
   readonly connectionId: string;
@@ -30,10 +34,31 @@ export interface ZnodeCommandController {
   readonly run: (id: NodeCommandId, node: NodeRef) => void;
 }
 
+const listWatches = ({ connectionId, path }: NodeRef) =>
+  useWatchesStore()
+    .getActive(connectionId)
+    .filter((watch) => watch.path === path);
+
+function unwatch(node: NodeRef): void {
+  const { connectionId } = node;
+  Promise.all(listWatches(node).map(({ watchId }) => useWatchesStore().remove(connectionId, watchId))).catch(
+    (thrown: unknown) => useToastsStore().showError(useText().t('watches.removeFailed'), thrown, connectionId),
+  );
+}
+
+/** Returns false for a command that a znode's menu omits, as it omits Watch while the znode is watched. */
+export function isNodeCommandRelevant(id: NodeCommandId, node: NodeRef): boolean {
+  if (id === 'watchNode') return listWatches(node).length === 0;
+  if (id === 'unwatchNode') return listWatches(node).length > 0;
+  return id !== 'removeRoot' || useTreeStore().of(node.connectionId).isExtraRoot(node.path);
+}
+
 /** Returns the handler of each built-in znode command. */
 function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: NodeRef) => void>> {
   const { t } = useText();
   const copy = useCopyToClipboard();
+  const copyData = useCopyData();
+  const copyLink = useCopyLink();
   const connections = useConnectionsStore();
   const dialogs = useDialogsStore();
   const startWatch = useStartWatch();
@@ -66,6 +91,7 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
     createChild: ({ connectionId, path }) => dialogs.open({ kind: 'createNode', connectionId, parent: path }),
     renameNode: (node) => paste.rename(node),
     watchNode: ({ connectionId, path }) => void startWatch(connectionId, path),
+    unwatchNode: unwatch,
     deleteNode: (node) => dialogs.open({ kind: 'deleteNode', ...node }),
     cutNodes: ({ connectionId, path }) => paste.setClipboard('move', connectionId, [path]),
     copyNodes: ({ connectionId, path }) => paste.setClipboard('copy', connectionId, [path]),
@@ -80,7 +106,12 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
     subtreeHistory: ({ path }) => activity.showHistory(path),
     copyPath: ({ path }) => void copy(path),
     copyName: ({ path }) => void copy(getZnodeName(path)),
-    collapseAll: ({ connectionId }) => trees.of(connectionId).collapseAll(),
+    copyData: (node) => void copyData(node),
+    copyLink: ({ connectionId, path }) => copyLink(connectionId, path),
+    openInNewTab: ({ connectionId, path }) => workbench.openNode(connectionId, path, true),
+    openBeside: ({ connectionId, path }) => workbench.openBeside(connectionId, path),
+    toggleFavourite: ({ connectionId, path }) => useBookmarksStore().toggleFavourite(connectionId, path),
+    removeRoot: ({ connectionId, path }) => trees.of(connectionId).removeRoot(path),
   };
 }
 

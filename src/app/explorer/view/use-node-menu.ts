@@ -1,7 +1,6 @@
-/** Builds the menus of a znode: the context menu in the tree, and the menu in the header of the znode editor. */
+/** Builds the menu of a znode for the tree and for the header of the znode editor, and that header's buttons. */
 
-import { ArrowLeftRight, ArrowUp, Copy, EyeOff, History, Link, ScanSearch, ShieldCheck, Star } from '@lucide/vue';
-import { getParentPath } from '#core/model/znode-path.ts';
+import { Ellipsis } from '@lucide/vue';
 import {
   canRunCommand,
   getCommandDefinition,
@@ -13,149 +12,62 @@ import {
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useCommandsStore } from '../../shared/view/stores/commands.ts';
 import { getSourceCapabilities, useConnectionsStore } from '../../connections/view/stores/connections.ts';
-import { useToastsStore } from '../../shared/view/stores/toasts.ts';
-import { useTreeStore } from '../../tree/view/stores/tree.ts';
-import { useWatchesStore } from '../../watches/view/stores/watches.ts';
-import type { MenuAction, MenuItem } from '../../shared/view/components/base/menu-item.ts';
+import { joinMenuGroups, type MenuAction, type MenuItem } from '../../shared/view/components/base/menu-item.ts';
 import { useBookmarksStore } from '../../workbench/view/stores/bookmarks.ts';
-import { useCopyLink } from '../../workbench/view/use-copy-link.ts';
-import { CLIPBOARD_COMMANDS, EDIT_COMMANDS, layOutNodeMenu, NODE_TOOLBAR_COMMANDS } from './node-menu-layout.ts';
-import { getNodeCommandMenuLabel, useNodeCommands } from './use-node-commands.ts';
+import { layOutNodeMenu, NODE_TOOLBAR_COMMANDS } from './node-menu-layout.ts';
+import { getNodeCommandMenuLabel, isNodeCommandRelevant, useNodeCommands } from './use-node-commands.ts';
 import { usePasteStore } from '../../tree/view/stores/paste.ts';
-import { isViewer } from '../../shared/view/base/viewer.ts';
 
-const SUBMENU_ICONS = { copy: Copy, transfer: ArrowLeftRight, history: History, access: ShieldCheck, view: ScanSearch };
-
-/** The header has its own buttons and its own Refresh, and a duplicate is named in the tree. */
-const isOutsideHeaderMenu = (id: string): boolean =>
-  NODE_TOOLBAR_COMMANDS.includes(id) || id === 'refreshBranch' || id === 'duplicateNodes';
-
-/** Lists the znode commands that a connection supports, without those that act on the whole tree. */
-function listOfferedCommands(connectionId: string): NodeCommandId[] {
-  const state = useConnectionsStore().byId.get(connectionId);
+function listOfferedCommands(target: ZnodeCommandTarget): NodeCommandId[] {
+  const state = useConnectionsStore().byId.get(target.connectionId);
   return listZnodeCommandIds().filter(
     (id) =>
-      id !== 'collapseAll' &&
-      id !== 'undoLastWrite' &&
+      isNodeCommandRelevant(id, target) &&
       (getSourceCapabilities(state).write || isCommandAvailableOffline(id, state?.source?.format)),
   );
 }
 
-function createFavouriteItem({ connectionId, path }: ZnodeCommandTarget): MenuAction {
-  const bookmarks = useBookmarksStore();
-  const isFavourite = bookmarks.of(connectionId).favourites.includes(path);
-  return {
-    id: 'favourite',
-    icon: Star,
-    label: useText().t(isFavourite ? 'tree.menu.removeFavourite' : 'tree.menu.addFavourite'),
-    run: () => bookmarks.toggleFavourite(connectionId, path),
-  };
+function getLabel(id: NodeCommandId, { connectionId, path }: ZnodeCommandTarget): string {
+  if (id !== 'toggleFavourite') return getNodeCommandMenuLabel(id);
+  const isFavourite = useBookmarksStore().of(connectionId).favourites.includes(path);
+  return useText().t(isFavourite ? 'tree.menu.removeFavourite' : 'tree.menu.addFavourite');
 }
 
-function createParentItem({ connectionId, path }: ZnodeCommandTarget): MenuAction {
-  const parent = getParentPath(path);
-  return {
-    id: 'parent',
-    icon: ArrowUp,
-    label: useText().t('command.goToParent'),
-    keys: useCommandsStore().getShortcutLabel('goToParent'),
-    disabled: parent === null,
-    run: () => void useTreeStore().goTo(connectionId, parent ?? path),
-  };
-}
-
-/** Returns the item that replaces Watch while a znode is watched, or null if it is not. */
-function createUnwatchItem({ connectionId, path }: ZnodeCommandTarget): MenuAction | null {
+/** @param inTree Whether the menu belongs to the tree, outside which the tree's shortcuts do not work. */
+export function useNodeMenu({ inTree = false } = {}) {
   const { t } = useText();
-  const store = useWatchesStore();
-  const watches = store.getActive(connectionId).filter((watch) => watch.path === path);
-  if (watches.length === 0) return null;
-  return {
-    id: 'unwatchNode',
-    icon: EyeOff,
-    label: t('tree.menu.unwatch'),
-    run: () =>
-      void Promise.all(watches.map(({ watchId }) => store.remove(connectionId, watchId))).catch((thrown: unknown) =>
-        useToastsStore().showError(t('watches.removeFailed'), thrown, connectionId),
-      ),
-  };
-}
+  const nodeCommands = useNodeCommands();
 
-function createNodeAction(
-  nodeCommands: ReturnType<typeof useNodeCommands>,
-  id: NodeCommandId,
-  node: ZnodeCommandTarget,
-  inTree: boolean,
-): MenuAction {
-  const unwatch = id === 'watchNode' ? createUnwatchItem(node) : null;
-  if (unwatch !== null) return unwatch;
-  const { icon, danger, keys, treeKeys } = getCommandDefinition(id) ?? {};
-  return {
-    id,
-    icon,
-    danger,
-    label: getNodeCommandMenuLabel(id),
-    keys: (inTree ? treeKeys : keys) ? useCommandsStore().getShortcutLabel(id) : undefined,
-    disabled: !canRunCommand(id, node) || usePasteStore().blocks(id, node.connectionId),
-    run: () => nodeCommands.run(id, node),
-  };
-}
-
-export function useNodeMenu() {
-  const { t } = useText();
-  const connections = useConnectionsStore();
-  const createAction = createNodeAction.bind(null, useNodeCommands());
-  const copyLink = useCopyLink();
-
-  /** An opened file has no servers to link to. */
-  const createLinkItems = ({ connectionId, path }: ZnodeCommandTarget): MenuAction[] =>
-    connections.byId.get(connectionId)?.source === undefined
-      ? [{ id: 'copyLink', icon: Link, label: t('command.copyLink'), run: () => copyLink(connectionId, path) }]
-      : [];
-
-  function createSections(target: ZnodeCommandTarget, inTree: boolean) {
-    const offered = listOfferedCommands(target.connectionId).filter((id) => !CLIPBOARD_COMMANDS.includes(id));
-    const layout = layOutNodeMenu(offered.filter((id) => inTree || !isOutsideHeaderMenu(id)));
-    const submenus = layout.submenus.map(({ name, ids }) => ({
-      kind: 'submenu' as const,
-      id: name,
-      icon: SUBMENU_ICONS[name],
-      label: t(`tree.submenus.${name}`),
-      items: [
-        ...ids.map((id) => createAction(id, target, inTree)),
-        ...(name === 'copy' ? createLinkItems(target) : []),
-        ...(name === 'view' && !isViewer() ? [createFavouriteItem(target)] : []),
-      ],
-    }));
-    return { main: layout.main.map((id) => createAction(id, target, inTree)), submenus };
+  function createAction(id: NodeCommandId, target: ZnodeCommandTarget): MenuAction {
+    const { icon, danger, keys, treeKeys } = getCommandDefinition(id) ?? {};
+    return {
+      id,
+      icon,
+      danger,
+      label: getLabel(id, target),
+      keys: (inTree ? treeKeys : keys) ? useCommandsStore().getShortcutLabel(id) : undefined,
+      disabled: !canRunCommand(id, target) || usePasteStore().blocks(id, target.connectionId),
+      run: () => nodeCommands.run(id, target),
+    };
   }
 
   return {
-    /** Returns the groups of a row's context menu. */
-    buildTreeGroups(target: ZnodeCommandTarget): MenuItem[][] {
-      const { main, submenus } = createSections(target, true);
-      const clipboard = listOfferedCommands(target.connectionId).filter((id) => CLIPBOARD_COMMANDS.includes(id));
-      const edits = main.filter(({ id }) => EDIT_COMMANDS.includes(id));
-      return [
-        main.filter((action) => !edits.includes(action)),
-        [...clipboard.map((id) => createAction(id, target, true)), ...edits],
-        submenus,
-      ];
+    /** @param adjust Changes an action according to what the caller knows about the znode. */
+    buildMenu(target: ZnodeCommandTarget, adjust = (action: MenuAction): MenuAction => action): MenuItem[] {
+      const toActions = (ids: readonly NodeCommandId[]) => ids.map((id) => adjust(createAction(id, target)));
+      const { main, more } = layOutNodeMenu(listOfferedCommands(target));
+      const items = joinMenuGroups(more.map(toActions));
+      return joinMenuGroups([
+        ...main.map(toActions),
+        [{ kind: 'submenu', id: 'more', icon: Ellipsis, label: t('tree.menu.more'), items }],
+      ]);
     },
     /** Returns the actions that have a button in the header of the znode editor. */
     buildToolbar(target: ZnodeCommandTarget): MenuAction[] {
-      const offered = listOfferedCommands(target.connectionId);
+      const offered = listOfferedCommands(target);
       return NODE_TOOLBAR_COMMANDS.flatMap((wanted) => offered.filter((id) => id === wanted)).map((id) =>
-        createAction(id, target, false),
+        createAction(id, target),
       );
-    },
-    /** Returns the groups of the header's menu, which has all other commands. The destructive ones come last. */
-    buildHeaderGroups(target: ZnodeCommandTarget): { groups: MenuItem[][]; destructive: MenuAction[] } {
-      const { main, submenus } = createSections(target, false);
-      return {
-        groups: [[...main.filter(({ danger }) => danger !== true), createParentItem(target)], submenus],
-        destructive: main.filter(({ danger }) => danger),
-      };
     },
   };
 }

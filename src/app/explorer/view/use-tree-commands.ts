@@ -15,17 +15,14 @@ import { isMac, useCommandsStore } from '../../shared/view/stores/commands.ts';
 import { getSourceCapabilities } from '../../connections/view/stores/connections.ts';
 import type { MenuAction } from '../../shared/view/components/base/menu-item.ts';
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
-import { useNodeCommands } from './use-node-commands.ts';
+import { isNodeCommandRelevant, useNodeCommands } from './use-node-commands.ts';
 import { cancelCut } from '../../shared/view/base/znode-clipboard.ts';
 import { usePasteStore } from '../../tree/view/stores/paste.ts';
 
 /** These commands always apply to the focused row, even if other rows are selected. */
-const CURSOR_COMMANDS: ReadonlySet<NodeCommandId> = new Set([
-  'refreshBranch',
-  'collapseAll',
-  'pasteNodes',
-  'undoLastWrite',
-]);
+const CURSOR_COMMANDS: ReadonlySet<NodeCommandId> = new Set(['refreshBranch', 'pasteNodes', 'undoLastWrite']);
+/** From a shortcut, the menu bar or the command box, these act on the open tab, so the workbench handles them. */
+const TAB_COMMANDS: ReadonlySet<NodeCommandId> = new Set(['copyPath', 'copyLink', 'toggleFavourite']);
 
 export interface TreeCommands {
   /** Handles a key that is pressed in the tree. */
@@ -48,11 +45,7 @@ interface TreeCommandSource {
 export function useTreeCommands(source: TreeCommandSource): TreeCommands {
   const commands = useCommandsStore();
   const nodeCommands = useNodeCommands();
-  /**
-   * The commands that the tree handles. `copyPath` is excluded, because the path bar handles it and copies the path of
-   * the open znode.
-   */
-  const treeCommands = listZnodeCommandIds().filter((id) => id !== 'copyPath');
+  const treeCommands = listZnodeCommandIds().filter((id) => !TAB_COMMANDS.has(id));
 
   /** Returns the function that runs a command, or null if the command is unavailable. */
   function findAction(id: NodeCommandId, fallbackPath: string | null = null): (() => void) | null {
@@ -64,7 +57,8 @@ export function useTreeCommands(source: TreeCommandSource): TreeCommands {
     const [first, second] = CURSOR_COMMANDS.has(id) ? [] : source.selection();
     const path = first ?? source.cursor() ?? fallbackPath;
     if (second !== undefined || !canRunCommand(id, { path })) return null;
-    return () => nodeCommands.run(id, { connectionId: connection.connectionId, path: path ?? '/' });
+    const node = { connectionId: connection.connectionId, path: path ?? '/' };
+    return isNodeCommandRelevant(id, node) ? () => nodeCommands.run(id, node) : null;
   }
 
   for (const id of treeCommands)

@@ -61,6 +61,9 @@ export const FilePickerRequest = v.object({
 });
 export type FilePickerRequest = v.InferOutput<typeof FilePickerRequest>;
 
+export const WINDOW_DISPLAY_ACTIONS = ['zoomIn', 'zoomOut', 'resetZoom', 'toggleFullScreen'] as const;
+export type WindowDisplayAction = (typeof WINDOW_DISPLAY_ACTIONS)[number];
+
 export const windowCommands = {
   /**
    * Returns the queued requests to show something in the window, such as a `zk://` link or a file, oldest first. The
@@ -69,6 +72,12 @@ export const windowCommands = {
   'window.takeOpenRequests': defineCommand('admin', v.object({}), v.array(WindowActivationRequest)),
   /** Restores and focuses the desktop app's window. The call does nothing if the app runs in a browser. */
   'window.activate': defineCommand('read', v.object({}), v.object({})),
+  /** Zooms the desktop app's window, or toggles its full screen. The call does nothing in a browser. */
+  'window.changeDisplay': defineCommand(
+    'admin',
+    v.object({ action: v.picklist(WINDOW_DISPLAY_ACTIONS) }),
+    v.object({}),
+  ),
   /** Responds to `window.closing`. */
   'window.respondToClose': defineCommand('admin', v.object({ answer: WindowCloseResponse }), v.object({})),
   /** Returns the titles of the tasks that quitting would stop. */

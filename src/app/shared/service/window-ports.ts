@@ -1,11 +1,12 @@
 /** Declares what the services need from a host that has a native window. */
 
-import type { FilePickerRequest } from '../contract/window.ts';
+import type { FilePickerRequest, WindowDisplayAction } from '../contract/window.ts';
 
 /** The functions that only the desktop app can provide, because they need a native window. */
 export interface NativeWindowFunctions {
   /** Shows the log file in the system's file manager. */
   showLogs(): void;
+  changeDisplay(action: WindowDisplayAction): void;
   /** Starts a check for updates, whose result appears in a native dialog. */
   checkForUpdates(): void;
   /**

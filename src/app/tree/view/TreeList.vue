@@ -4,7 +4,7 @@
  * counts are loaded.
  */
 import { useTimeoutFn } from '@vueuse/core';
-import { computed, onMounted, useTemplateRef, watch } from 'vue';
+import { computed, onMounted, ref, useTemplateRef, watch } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import type { RowSelection } from '../../shared/view/base/row-selection.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -43,6 +43,8 @@ const { connectionId, tree, selected, watched, decorations, chroot } = definePro
 const selection = defineModel<RowSelection>('selection', { required: true });
 const emit = defineEmits<{
   open: [path: string, keep: boolean];
+  /** The user wants to work in the open znode's editor. */
+  enter: [];
   keepIfLeaf: [path: string, isLeaf: Promise<boolean>];
   note: [path: string];
   menu: [path: string | null];
@@ -71,8 +73,21 @@ const active = computed(() => {
   return tree.cursor.value === null ? -1 : tree.rowOf(tree.cursor.value);
 });
 
-/** The highlighted row is the one on which commands act. While a key is held, it is ahead of the open znode. */
-const highlighted = computed(() => (selected === null ? null : getZnodePathFromRowKey(tree.cursor.value ?? selected)));
+/** The row whose menu was opened last, until another tab comes to the front. */
+const menuRow = ref<string | null>(null);
+watch(
+  () => selected,
+  () => (menuRow.value = null),
+);
+
+/**
+ * The highlighted row is the one on which commands act. While a key is held, it is ahead of the open znode. While a view
+ * is in front, only a right click highlights a row.
+ */
+const highlighted = computed(() => {
+  const cursor = tree.cursor.value ?? selected;
+  return cursor === null || (selected === null && cursor !== menuRow.value) ? null : getZnodePathFromRowKey(cursor);
+});
 
 function itemOf(row: number): TreeRowViewModel {
   void tree.version.value;
@@ -129,7 +144,13 @@ watch(tree.scrollTarget, revealRequestedRow, { flush: 'post' });
 
 const handleKey = createTreeKeyHandler(tree, {
   getPageRowCount: () => Math.max(1, tree.visibleRange.value.last - tree.visibleRange.value.first - 1),
-  open: (row, keep) => emit('open', tree.model.pathOf(tree.model.at(row)), keep),
+  open(row, keep, isRepeat) {
+    const path = tree.model.pathOf(tree.model.at(row));
+    // An Enter key that is still held from a dialog or the command box would type line breaks into the value.
+    const entersEditor = keep && !isRepeat && path === selected;
+    emit('open', path, keep);
+    if (entersEditor) emit('enter');
+  },
   runStatusRowAction: (row) => emit('note', tree.model.at(row).listing.path),
 });
 
@@ -177,6 +198,7 @@ function onContextMenu(event: MouseEvent): void {
   const clicked = (event.target as Element).closest<HTMLElement>('[data-key], [data-ancestor]')?.dataset;
   const row = clicked?.['key'] ?? clicked?.['ancestor'] ?? tree.cursor.value;
   if (row !== null) tree.moveCursor(row);
+  menuRow.value = row;
   emit('menu', row === null ? null : getZnodePathFromRowKey(row));
 }
 

@@ -43,6 +43,7 @@ const transferCommands = computed(() =>
       :icon="Plus"
       :label="t('tree.create')"
       :disabled="findAction('createChild') === null"
+      data-command="createChild"
       @click="findAction('createChild')?.()"
     />
     <IconButton
@@ -52,9 +53,16 @@ const transferCommands = computed(() =>
       :icon="icon"
       :label="label"
       :disabled="findAction(id) === null"
+      :data-command="id"
       @click="findAction(id)?.()"
     />
-    <IconButton size="small" :icon="ChevronsDownUp" :label="t('tree.collapseAll')" @click="tree.collapseAll()" />
+    <IconButton
+      size="small"
+      :icon="ChevronsDownUp"
+      :label="t('command.collapseAll')"
+      data-command="collapseAll"
+      @click="tree.collapseAll()"
+    />
     <slot />
   </div>
 </template>

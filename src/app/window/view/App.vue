@@ -23,6 +23,7 @@ import { useOpenFileAndLinkHandler } from './use-open-file-and-link-handler.ts';
 import { useTruncationTooltips } from './use-truncation-tooltips.ts';
 import { useUnsavedChangesGuard } from './use-unsaved-changes-guard.ts';
 import { useDiagnosticsCommands } from './use-diagnostics-commands.ts';
+import { useDisplayCommands } from './use-display-commands.ts';
 import { useWorkbenchCommands } from './use-workbench-commands.ts';
 import { languages } from '../../shared/view/i18n/i18n.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -40,7 +41,7 @@ import { createEmptyProfileDraft } from '../../connections/view/stores/profiles.
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useStandaloneViewStore } from '../../workbench/view/stores/standalone-view.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
-import { keepEditorFocus } from '#app/workbench/view/editor-focus.ts';
+import { focusTreeOf, keepEditorFocus } from '#app/workbench/view/editor-focus.ts';
 import { forgetCopiedZnodes } from '../../shared/view/base/znode-clipboard.ts';
 
 const { t } = useText();
@@ -76,6 +77,7 @@ watchEffect(() => {
 useUnsavedChangesGuard();
 useOpenFileAndLinkHandler();
 useDiagnosticsCommands();
+useDisplayCommands();
 useWorkbenchCommands();
 useEditorPreload();
 useTruncationTooltips();
@@ -91,8 +93,10 @@ function onKey(event: KeyboardEvent): void {
 }
 
 function stepConnection(step: -1 | 1): void {
+  const isInTree = document.activeElement?.role === 'tree';
   workbench.stepConnection(step);
-  keepEditorFocus();
+  if (isInTree && workbench.shownId !== null) focusTreeOf(workbench.shownId);
+  else keepEditorFocus();
 }
 
 function changeSettings(changes: Partial<AppSettings>): void {
@@ -102,7 +106,6 @@ function changeSettings(changes: Partial<AppSettings>): void {
 useEventListener('keydown', onKey);
 useEventListener(['copy', 'cut'], forgetCopiedZnodes, { capture: true });
 
-useCommandHandler('showPalette', () => dialogs.open({ kind: 'palette' }));
 useCommandHandler('newConnection', () =>
   dialogs.open({ kind: 'connection', draft: createEmptyProfileDraft(), savedAuth: [] }),
 );

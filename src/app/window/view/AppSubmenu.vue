@@ -43,6 +43,7 @@ const isAction = (item: MenuItem): item is MenuAction => item.kind === undefined
             v-if="isAction(item)"
             v-bind="getMenuCheckboxAttributes(item)"
             class="menu-item"
+            :data-command="item.id"
             :disabled="item.disabled ?? false"
             @select="select(item)"
           >

@@ -123,7 +123,7 @@ provide(EDITOR_GROUP_KEY, {
         :text="t('workbench.noNodeText')"
       >
         <Button v-if="hasHome" size="small" @click="workbench.moveTab({ connectionId, path: HOME_VIEW }, side)">{{
-          t(getView(HOME_VIEW).commandTitle)
+          t('view.overview.show')
         }}</Button>
         <Button v-else size="small" @click="commands.run('goToPath')">{{ t('command.goToPath') }}</Button>
       </EmptyState>

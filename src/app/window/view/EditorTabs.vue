@@ -26,6 +26,7 @@ import IconButton from '../../shared/view/components/base/IconButton.vue';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
 import { draggedTab } from '../../workbench/view/tab-drag.ts';
 import { useTabClosing } from './use-tab-closing.ts';
+import { useMenuCommands } from '../../shared/view/components/base/use-command-handler.ts';
 import { useTabMenu } from './use-tab-menu.ts';
 import { focusEditor } from '#app/workbench/view/editor-focus.ts';
 
@@ -41,6 +42,7 @@ const activeKey = computed(() => active && toTabKey(active));
 const activeTab = computed(() => tabs.find((tab) => toTabKey(tab) === activeKey.value));
 const menuTab = shallowRef<GroupTab>();
 const groupMenu = computed(() => getMenu(activeTab.value));
+useMenuCommands(['closeOtherTabs', 'closeAllTabs', 'keepTab', 'revealInTree'], () => groupMenu.value);
 
 const znodeNames = computed(() => {
   const paths = tabs.map((tab) => tab.path).filter((path) => !isNonZnodeTabPath(path));
@@ -148,6 +150,7 @@ useResizeObserver(strip, revealActiveTab);
       :label="t(`workbench.moveTo.${getOtherSide(side)}`)"
       :keys="commands.getShortcutLabel('splitEditor')"
       :disabled="active === null"
+      data-command="splitEditor"
       @click="active && workbench.moveTab(active, getOtherSide(side))"
     />
     <DropdownMenu :items="groupMenu" align="end">

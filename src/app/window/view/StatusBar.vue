@@ -127,7 +127,7 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
     <span v-if="isViewer()" class="read-only"
       ><Lock :size="13" aria-hidden="true" />{{ t('start.sharing.viewOnly') }}</span
     >
-    <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId">
+    <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId" handles-command>
       <button type="button" class="read-only" :title="t('connection.permit.offer')" @click="ask">
         <Lock :size="13" aria-hidden="true" />{{ t('common.readOnly') }}
       </button>

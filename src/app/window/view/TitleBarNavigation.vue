@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Back, Forward, and the field that opens a path, runs a command or follows a `zk://` link. */
+/** Back, Forward, and the field that opens a path or a connection, runs a command or follows a `zk://` link. */
 import { ArrowLeft, ArrowRight, Search } from '@lucide/vue';
 import { computed, useTemplateRef, watch } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -14,6 +14,7 @@ import NodePathField from '../../tree/view/path-field/NodePathField.vue';
 import { usePathFieldChoices } from './use-path-field-choices.ts';
 
 const MAX_RECENT_PATHS = 12;
+const COMMANDS_TEXT = '>';
 const STEPS = [
   { command: 'back', step: -1, icon: ArrowLeft },
   { command: 'forward', step: 1, icon: ArrowRight },
@@ -24,7 +25,7 @@ const commands = useCommandsStore();
 const tree = useTreeStore();
 const workbench = useWorkbenchStore();
 const { findOffer, prepareOffer } = usePathFieldChoices();
-const field = useTemplateRef<{ focus: (text: string) => Promise<void> }>('field');
+const field = useTemplateRef<InstanceType<typeof NodePathField>>('field');
 const recent = computed(() => workbench.getWorkspace(workbench.shownId ?? '')?.recent.slice(0, MAX_RECENT_PATHS) ?? []);
 const label = computed(() => t(workbench.shownId === null ? 'workbench.commandField' : 'workbench.pathField'));
 
@@ -43,6 +44,16 @@ function navigate(step: -1 | 1): void {
 function focusField(): void {
   rememberFocus();
   void field.value?.focus(workbench.activePath(workbench.shownId ?? '') ?? '');
+}
+
+/** The list of commands has no paths, so it checks none. */
+function onFocus({ target }: FocusEvent): void {
+  if ((target as HTMLInputElement).value !== COMMANDS_TEXT) checkRecentPaths();
+}
+
+function showCommands(): void {
+  rememberFocus();
+  void field.value?.startWith(COMMANDS_TEXT);
 }
 
 function checkRecentPaths(): void {
@@ -64,6 +75,7 @@ function restoreFocus(): void {
 }
 
 useCommandHandler('goToPath', focusField);
+useCommandHandler('showPalette', showCommands);
 // A new list of paths may show that a recent znode is gone.
 watch(() => usePathListsStore().getReadTime(workbench.shownId ?? ''), checkRecentPaths);
 </script>
@@ -77,6 +89,7 @@ watch(() => usePathListsStore().getReadTime(workbench.shownId ?? ''), checkRecen
       :label="t(`command.${command}`)"
       :keys="commands.getShortcutLabel(command)"
       :disabled="!workbench.canGo(step)"
+      :data-command="command"
       @click="navigate(step)"
     />
     <NodePathField
@@ -88,7 +101,7 @@ watch(() => usePathListsStore().getReadTime(workbench.shownId ?? ''), checkRecen
       :placeholder="label"
       :recent="recent"
       :find-offer="findOffer"
-      @focusin="checkRecentPaths"
+      @focusin="onFocus"
       @query="prepareOffer"
       @go="go"
       @leave="restoreFocus"

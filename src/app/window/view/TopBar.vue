@@ -129,6 +129,7 @@ useResizeObserver(stripAndTabs, revealActiveTab);
       :aria-label="t('workbench.home')"
       :aria-current="workbench.shownId === null && !activity.shown ? 'page' : undefined"
       :title="t('workbench.home')"
+      data-command="startPage"
       @click="workbench.show(null)"
     >
       <House :size="15" aria-hidden="true" />
@@ -214,6 +215,7 @@ useResizeObserver(stripAndTabs, revealActiveTab);
       size="small"
       variant="ghost"
       :icon="Plus"
+      data-command="newConnection"
       @click="commands.run('newConnection')"
       >{{ t('command.newConnection') }}</Button
     >
@@ -223,6 +225,7 @@ useResizeObserver(stripAndTabs, revealActiveTab);
       :icon="Plus"
       :label="t('command.newConnection')"
       :keys="commands.getShortcutLabel('newConnection')"
+      data-command="newConnection"
       @click="commands.run('newConnection')"
     />
     <span class="grow" />
@@ -232,6 +235,7 @@ useResizeObserver(stripAndTabs, revealActiveTab);
       :icon="History"
       :label="t('view.activity.name')"
       :pressed="activity.shown"
+      data-command="showActivity"
       @click="activity.show()"
     />
     <DropdownMenu :items="help" align="end">

@@ -1,4 +1,4 @@
-/** Lists the commands that the palette and the title bar's field search, including those that cannot run now. */
+/** Lists the commands that the title bar's field searches, including those that cannot run now. */
 
 import type { ConnectionState } from '../../connections/contract/connections.ts';
 import {
@@ -8,7 +8,7 @@ import {
   type RegisteredCommandId,
 } from '../../shared/view/base/commands.ts';
 import type { PaletteEntry } from './palette-order.ts';
-import { listConnectionViews } from '../../shared/view/base/views.ts';
+import { listViewsWithCommand } from '../../shared/view/base/views.ts';
 import { getCommandLabelKey, type CommandId } from '../../shared/view/i18n/command-name.ts';
 import type { MessageKey } from '../../shared/view/i18n/i18n.ts';
 import { findTemplate } from '../../shared/view/i18n/messages.ts';
@@ -23,6 +23,7 @@ type ShownConnection = Pick<ConnectionState, 'source'> | null | undefined;
 /** Returns the message that explains why a command has no enabled handler. */
 function explainUnavailable(command: CommandId, connection: ShownConnection): MessageKey {
   const definition = getCommandDefinition(command);
+  if (definition?.unavailableReason !== undefined) return definition.unavailableReason;
   if (definition?.menu === 'file:new') return 'workbench.unavailable.now';
   if (!connection) return 'workbench.unavailable.noConnection';
   // Only the commands that open a view have no definition.
@@ -49,12 +50,11 @@ export function listPaletteEntries(
   connection: ShownConnection,
 ): CommandPaletteEntry[] {
   const { t } = useText();
-  const views = listConnectionViews(undefined);
-  const menuCommands = listCommandIds().filter((id) => {
-    const definition = getCommandDefinition(id);
-    return definition?.menu !== undefined && definition.desktopOnly !== true;
-  });
-  return [...new Set([...available, ...menuCommands, ...views.map((view) => view.command)])].map((command) => ({
+  const views = listViewsWithCommand();
+  const everywhere = listCommandIds().filter(
+    (id) => id !== 'showMenu' && getCommandDefinition(id)?.desktopOnly !== true,
+  );
+  return [...new Set([...available, ...everywhere, ...views.map((view) => view.command)])].map((command) => ({
     command,
     title: t(getCommandLabelKey(command), getCommandDefinition(command)?.titleParams),
     keywords: [

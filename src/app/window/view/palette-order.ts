@@ -4,6 +4,7 @@
  */
 
 import { getCommandDefinition } from '../../shared/view/base/commands.ts';
+import { CONTROL_COMMANDS } from '../../shared/view/base/control-commands.ts';
 
 /** The most commonly needed commands, in display order. All other commands follow alphabetically. */
 const PRIORITY_COMMANDS: readonly string[] = [
@@ -46,9 +47,11 @@ export const isDestructiveCommand = (command: string): boolean => getCommandDefi
 const MATCH_RANK = { title: 0, keyword: 1, partial: 2, none: 3 } as const;
 const HAN = /\p{Script=Han}/u;
 
+const splitQuery = (query: string): string[] => query.toLowerCase().trim().split(/\s+/);
+
 function rankTermMatch({ title, keywords = [] }: PaletteEntry, term: string): number {
   const label = title.toLowerCase();
-  const synonyms = keywords.map((keyword) => keyword.toLowerCase());
+  const synonyms = keywords.flatMap(splitQuery);
   // Chinese has no spaces between words, so a Chinese term can begin anywhere and can contain several words.
   const isChinese = HAN.test(term);
   const startsWord = label.split(/[^a-z\d]+/).some((word) => word.startsWith(term)) || label.startsWith(term);
@@ -59,14 +62,32 @@ function rankTermMatch({ title, keywords = [] }: PaletteEntry, term: string): nu
   return label.includes(term) || synonyms.some(matchesPartly) ? MATCH_RANK.partial : MATCH_RANK.none;
 }
 
-const splitQuery = (query: string): string[] => query.toLowerCase().trim().split(/\s+/);
+/** A keyword of several words, such as a command's former title, names the command as surely as its title does. */
+function matchesPhrase({ keywords = [] }: PaletteEntry, query: string): boolean {
+  const words = splitQuery(query);
+  return words.length > 1 && keywords.some((keyword) => keyword.toLowerCase().startsWith(words.join(' ')));
+}
 
 const rankMatch = (entry: PaletteEntry, query: string): number =>
-  Math.max(...splitQuery(query).map((term) => rankTermMatch(entry, term)));
+  matchesPhrase(entry, query)
+    ? MATCH_RANK.title
+    : Math.max(...splitQuery(query).map((term) => rankTermMatch(entry, term)));
 
-/** Returns whether the entry's title contains every word of the query. */
-export const matchesTitle = ({ title }: PaletteEntry, query: string): boolean =>
-  splitQuery(query).every((term) => title.toLowerCase().includes(term));
+/** Returns whether a text contains every word of the query. */
+export const containsWords = (text: string, query: string): boolean =>
+  splitQuery(query).every((term) => text.toLowerCase().includes(term));
+
+/**
+ * Returns whether a text that may also be a znode's name means the command. The title of a control's command has words
+ * such as "YAML" and "table", which are common in names, so only its start counts.
+ */
+export function isNamedBy(entry: PaletteEntry, text: string): boolean {
+  if (matchesPhrase(entry, text)) return true;
+  const isControl = entry.command in CONTROL_COMMANDS;
+  return isControl
+    ? entry.title.toLowerCase().startsWith(splitQuery(text).join(' '))
+    : containsWords(entry.title, text);
+}
 
 /**
  * Returns the entries whose title or keywords match every word of the query, in any order and case. An empty query
@@ -107,9 +128,12 @@ export function sortPaletteEntries<T extends PaletteEntry>(
   );
 }
 
-/** Returns the index of the entry to preselect: 0, or -1 if the first entry is missing, unavailable or destructive. */
-export const getInitialPaletteIndex = ([first]: readonly PaletteEntry[]): number =>
-  first === undefined || !isAvailable(first) || isDestructiveCommand(first.command) ? -1 : 0;
+/** Returns whether Enter may run an entry that the user has not moved to. */
+export const isSafeDefault = (entry: PaletteEntry | undefined): boolean =>
+  entry !== undefined &&
+  isAvailable(entry) &&
+  entry.command !== LAST_NON_DESTRUCTIVE_COMMAND &&
+  !isDestructiveCommand(entry.command);
 
 const MAX_RECENT_COMMANDS = 5;
 const STORAGE_KEY = 'zooscope.palette';

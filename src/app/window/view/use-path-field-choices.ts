@@ -1,4 +1,4 @@
-/** Finds what the title bar's field offers for text that is not a path: znodes, commands, a search, or a link. */
+/** Finds what the title bar's field offers for text that is not a path: znodes, connections, commands, a search or a link. */
 
 import { ChevronRight, Link, ListTree, Search, Square } from '@lucide/vue';
 import { nextTick } from 'vue';
@@ -8,9 +8,9 @@ import { MAX_PACKED_PATHS } from '#core/model/packed-paths.ts';
 import { containsFragments } from '../../tree/view/path-field/fuzzy-paths.ts';
 import {
   filterPaletteEntries,
-  isDestructiveCommand,
+  isNamedBy,
+  isSafeDefault,
   loadRecentCommands,
-  matchesTitle,
   recordRecentCommand,
   sortPaletteEntries,
 } from './palette-order.ts';
@@ -24,6 +24,7 @@ import { coversTree, useAutomaticPathListsStore, usePathListsStore } from '../..
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { nodeNameSearchProviders } from '../../workbench/view/extensions.ts';
+import { findConnections } from './connection-choices.ts';
 import { listPaletteEntries, type CommandPaletteEntry } from './palette-entries.ts';
 
 const MAX_NAME_MATCHES = 8;
@@ -39,9 +40,10 @@ const LINK = /^\s*zk:\/\//i;
 /** A Chinese input method types the second character for the first. */
 const COMMAND_PREFIX = /^\s*[>》]/;
 
-function findCommands(query: string): CommandPaletteEntry[] {
+/** @param ownCommand The command that has led to this list, and so is not in it. */
+function findCommands(query: string, ownCommand: 'goToPath' | 'showPalette'): CommandPaletteEntry[] {
   const entries = listPaletteEntries(useCommandsStore().available, useWorkbenchStore().shown).filter(
-    ({ command }) => command !== 'goToPath',
+    ({ command }) => command !== ownCommand,
   );
   return sortPaletteEntries(
     filterPaletteEntries(entries, query),
@@ -51,19 +53,13 @@ function findCommands(query: string): CommandPaletteEntry[] {
   );
 }
 
-const isSafeDefault = (entry: CommandPaletteEntry | undefined): boolean =>
-  entry !== undefined &&
-  entry.unavailableReason === undefined &&
-  entry.command !== 'save' &&
-  !isDestructiveCommand(entry.command);
-
 function toAction({ command, title, unavailableReason }: CommandPaletteEntry): PathFieldAction {
   const commands = useCommandsStore();
   return {
     id: command,
     label: title,
     icon: ChevronRight,
-    keys: commands.getShortcutLabel(command),
+    detail: commands.getShortcutLabel(command),
     unavailableReason,
     run() {
       recordRecentCommand(command);
@@ -74,9 +70,9 @@ function toAction({ command, title, unavailableReason }: CommandPaletteEntry): P
 
 /** The text may be a znode name, so only an available command with a matching title comes before the search. */
 function splitCommands(text: string) {
-  const found = findCommands(text);
+  const found = findCommands(text, 'goToPath');
   const byTitle = found
-    .filter((entry) => entry.unavailableReason === undefined && matchesTitle(entry, text))
+    .filter((entry) => entry.unavailableReason === undefined && isNamedBy(entry, text))
     .slice(0, MAX_COMMAND_MATCHES);
   const others = found.filter((entry) => !byTitle.includes(entry)).slice(0, MAX_COMMAND_MATCHES - byTitle.length);
   return { byTitle, others };
@@ -147,6 +143,7 @@ function findNameOffer(connectionId: string, input: string, typed: TypedPath | n
   const query = unescapeDisplayText(input);
   const { sure, guesses, more } = findPaths(connectionId, query, typed);
   const { byTitle, others } = splitCommands(text);
+  const { open, saved } = findConnections(text);
   const scans = listScanActions(connectionId, text);
   const progress = nodeNameSearchProviders.items[0]?.getNameReader(connectionId).progress ?? null;
   const note = [
@@ -156,11 +153,13 @@ function findNameOffer(connectionId: string, input: string, typed: TypedPath | n
 
   // A znode that only the automatic read has found, such as `health-checker`, must not take Enter from a command.
   const leading = byTitle.length > 0 ? findPaths(connectionId, query, typed, { skipsAutomaticList: true }).sure : sure;
-  const matches: PathFieldChoice[] = [...new Set([...leading, ...byTitle.map(toAction), ...sure])];
+  const matches: PathFieldChoice[] = [...new Set([...leading, ...byTitle.map(toAction), ...sure, ...open])];
   // An abbreviation and Enter must not start the scan of a tree that may be large.
   const prefersGuesses = guesses.length > 0 && !coversTree(usePathListsStore().of(connectionId));
   const rest = matches.length > 0 || prefersGuesses ? [...guesses, ...scans] : [...scans, ...guesses];
-  const offer = { choices: [...matches, ...rest, ...others.map(toAction)], note };
+  // Connecting may ask for a password or reach production, so a saved connection never has the first row.
+  const choices = [...matches, ...rest, ...others.map(toAction)].toSpliced(Math.max(1, matches.length), 0, ...saved);
+  const offer = { choices, note };
 
   const isChecking = typed?.state === 'pending';
   // The tree keeps the root's children current, so a match for a single name need not wait.
@@ -168,7 +167,16 @@ function findNameOffer(connectionId: string, input: string, typed: TypedPath | n
   if (leading.length > 0) return { ...offer, preselects: true, isPending: mayBeOutranked };
   if (byTitle.length > 0) return { ...offer, preselects: isSafeDefault(byTitle[0]) };
   const isPending = isChecking || useAutomaticPathListsStore().isReading(connectionId);
-  return { ...offer, preselects: scans.length > 0 && progress === null && !prefersGuesses, isPending };
+  const prefersSearch = scans.length > 0 && progress === null && !prefersGuesses;
+  return { ...offer, preselects: open.length > 0 || prefersSearch, isPending };
+}
+
+/** Without a connection, there are no znodes to offer. */
+function findStartOffer(text: string): PathFieldOffer {
+  const { open, saved } = findConnections(text);
+  const found = findCommands(text, 'goToPath');
+  const preselects = open.length > 0 || (saved.length === 0 && isSafeDefault(found[0]));
+  return { choices: [...open, ...saved, ...found.map(toAction)], preselects };
 }
 
 export function usePathFieldChoices() {
@@ -193,11 +201,12 @@ export function usePathFieldChoices() {
       const run = () => links.open(text.trim());
       return { choices: [{ id: 'link', label: t('workbench.link.follow'), icon: Link, run }], preselects: true };
     }
-    if (workbench.shownId !== null && !COMMAND_PREFIX.test(text))
-      return findNameOffer(workbench.shownId, text, typedPath.typed.value);
-
-    const found = findCommands(text.replace(COMMAND_PREFIX, '').trim());
-    return { choices: found.map(toAction), preselects: isSafeDefault(found[0]) };
+    if (COMMAND_PREFIX.test(text)) {
+      const found = findCommands(text.replace(COMMAND_PREFIX, '').trim(), 'showPalette');
+      return { choices: found.map(toAction), preselects: isSafeDefault(found[0]) };
+    }
+    if (workbench.shownId === null) return findStartOffer(text.trim());
+    return findNameOffer(workbench.shownId, text, typedPath.typed.value);
   }
 
   return { prepareOffer, findOffer };

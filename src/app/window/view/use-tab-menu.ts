@@ -30,24 +30,24 @@ export function useTabMenu(side: EditorSide): (tab: GroupTab | undefined) => Men
       void tree.of(connectionId).reveal(path);
     };
     return [
-      { id: 'close', label: t('workbench.tabMenu.close'), keys: keysOf('closeTab'), run: () => closing.close(tab) },
-      { id: 'others', label: t('workbench.tabMenu.closeOthers'), run: () => closing.closeOthers(tab) },
-      { id: 'all', label: t('workbench.tabMenu.closeAll'), run: () => closing.closeAll(side) },
+      { id: 'closeTab', label: t('workbench.tabMenu.close'), keys: keysOf('closeTab'), run: () => closing.close(tab) },
+      { id: 'closeOtherTabs', label: t('workbench.tabMenu.closeOthers'), run: () => closing.closeOthers(tab) },
+      { id: 'closeAllTabs', label: t('workbench.tabMenu.closeAll'), run: () => closing.closeAll(side) },
       { kind: 'separator', id: 'tab' },
       ...when(tab.preview, {
-        id: 'keep',
+        id: 'keepTab',
         label: t('workbench.tabMenu.keep'),
         run: () => workbench.pinTab(connectionId, path),
       }),
-      ...when(!isNonZnodeTabPath(path), { id: 'reveal', label: t('workbench.tabMenu.reveal'), run: reveal }),
+      ...when(!isNonZnodeTabPath(path), { id: 'revealInTree', label: t('workbench.tabMenu.reveal'), run: reveal }),
       ...when(connections.byId.get(connectionId)?.source === undefined, {
-        id: 'link',
+        id: 'copyLink',
         label: t('command.copyLink'),
         icon: Link,
         run: () => copyLink(connectionId, path),
       }),
       {
-        id: 'move',
+        id: 'splitEditor',
         label: t(`workbench.moveTo.${getOtherSide(side)}`),
         icon: Columns2,
         keys: keysOf('splitEditor'),
@@ -60,13 +60,13 @@ export function useTabMenu(side: EditorSide): (tab: GroupTab | undefined) => Men
     ...connections.list
       .filter(({ connectionId }) => !workbench.visibleIds.includes(connectionId))
       .map(({ connectionId, name }) => ({
-        id: `beside ${connectionId}`,
+        id: `splitEditor ${connectionId}`,
         label: t('workbench.showOnRight', { name }),
         run: () => workbench.showOnRight(connectionId),
       })),
     ...when(
       workbench.rightId !== null,
-      { id: 'join', label: t('command.joinGroups'), run: workbench.joinGroups },
+      { id: 'joinGroups', label: t('command.joinGroups'), run: workbench.joinGroups },
       { id: 'closeGroup', label: t('command.closeGroup'), run: () => closing.closeGroup(side) },
     ),
   ];

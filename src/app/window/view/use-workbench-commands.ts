@@ -6,7 +6,7 @@
 import { nextTick } from 'vue';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { getActiveTab, listGroupTabs } from '../../workbench/view/editor-groups.ts';
-import { listConnectionViews, type ViewName } from '../../shared/view/base/views.ts';
+import { listViewsWithCommand, type ViewName } from '../../shared/view/base/views.ts';
 import { useActivityPageStore } from '../../workbench/view/stores/activity-page.ts';
 import { useClosedTabsStore } from '../../workbench/view/stores/closed-tabs.ts';
 import type { CommandId } from '../../shared/view/stores/commands.ts';
@@ -19,10 +19,11 @@ import { useCommandHandler } from '../../shared/view/components/base/use-command
 import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
 import { useCopyLink } from '../../workbench/view/use-copy-link.ts';
 import { useEndSession } from './use-end-session.ts';
+import { useRecentTabs } from './use-recent-tabs.ts';
 import { useTabClosing } from './use-tab-closing.ts';
 import { focusEditor, focusView, keepEditorFocus } from '#app/workbench/view/editor-focus.ts';
 
-const FOCUSING_COMMANDS: readonly CommandId[] = ['nextTab', 'previousTab'];
+const FOCUSING_COMMANDS: readonly CommandId[] = ['nextTab', 'previousTab', 'lastUsedTab', 'leastUsedTab'];
 /** These replace the editor, but leave a user who works in the tree or the panel there. */
 const FOCUS_KEEPING_COMMANDS: readonly CommandId[] = [
   'back',
@@ -73,13 +74,12 @@ function useConnectionCommands(): void {
   handle('togglePanel', getLiveWorkspace, (workspace) => (workspace.panelOpen = !workspace.panelOpen));
   handle('toggleTree', getId, () => (workbench.isTreeHidden = !workbench.isTreeHidden));
   handle('refresh', getId, (id) => tree.of(id).refreshAll());
-  for (const { name, command, location, isAvailable, keys, standaloneLabel } of listConnectionViews(undefined)) {
+  for (const { name, command, location, isAvailable, keys, standaloneLabel } of listViewsWithCommand()) {
     const show = location === 'panel' ? workbench.showPanel : workbench.openView;
     const getTarget = () => workbench.shown && (isAvailable?.(workbench.shown) ?? true) && getId();
     if (standaloneLabel !== undefined) handle(command, () => getId() === null && name, showStandalone, keys);
     const run = (id: string): void => {
       show(id, name);
-      if (keys === undefined) return;
       if (location === 'panel') void nextTick(focusPanel);
       else focusView();
     };
@@ -88,7 +88,7 @@ function useConnectionCommands(): void {
 }
 
 /**
- * Users type directly after a panel's shortcut, and those keys must not change a znode's value. While the panel's view is
+ * Users type directly after a panel's command, and those keys must not change a znode's value. While the panel's view is
  * loading, the panel itself takes the focus.
  */
 function focusPanel(): void {
@@ -101,6 +101,7 @@ function useTabCommands(): void {
   const tree = useTreeStore();
   const closing = useTabClosing();
   const closedTabs = useClosedTabsStore();
+  const stepRecentTab = useRecentTabs();
   const copyText = useCopyToClipboard();
   const copyLink = useCopyLink();
   const getTab = () => workbench.shownId !== null && getActiveTab(workbench.groups, workbench.groups.focus);
@@ -125,6 +126,8 @@ function useTabCommands(): void {
   );
   handle('nextTab', hasSeveralTabs, () => workbench.stepTab(1));
   handle('previousTab', hasSeveralTabs, () => workbench.stepTab(-1));
+  handle('lastUsedTab', hasSeveralTabs, () => stepRecentTab(1));
+  handle('leastUsedTab', hasSeveralTabs, () => stepRecentTab(-1));
   handle(
     'back',
     () => workbench.canGo(-1),

@@ -3,7 +3,8 @@
  * Only the user's commands may ask, because a tab that appears by itself must not receive what the user is typing.
  */
 
-import { shallowRef } from 'vue';
+import { nextTick, shallowRef, watch } from 'vue';
+import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 
 export interface EditorFocusRequest {
   /** Whether to ignore the request if the user works elsewhere, such as in the tree. */
@@ -81,3 +82,20 @@ export const isInTextField = (): boolean =>
   globalThis.document?.activeElement?.matches(
     ':is(input, textarea, [role=textbox]):not([role$=dialog] *, .review *)',
   ) === true;
+
+/** The connection whose tree is to get the focus as soon as it is shown. */
+const treeFocusRequest = shallowRef<string | null>(null);
+
+/** Focuses the tree of a connection that has just been shown, which may not be rendered yet. */
+export const focusTreeOf = (connectionId: string): void => void (treeFocusRequest.value = connectionId);
+
+/** Answers `focusTreeOf` for one tree. A request waits for a password dialog, and never takes the focus from typing. */
+export function useTreeFocusRequest(connectionId: string, focus: () => void): void {
+  const dialogs = useDialogsStore();
+  function answer(): void {
+    if (treeFocusRequest.value !== connectionId || dialogs.isAnyOpen) return;
+    treeFocusRequest.value = null;
+    if (!isInTextField() && !document.activeElement?.closest('[role=menu]')) focus();
+  }
+  watch([treeFocusRequest, () => dialogs.isAnyOpen], () => void nextTick(answer), { immediate: true, flush: 'post' });
+}

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Replaces the tab `configuration` with the key/value table that was shown last. Saved layouts can contain this tab,
- * and the command palette opens it. If no subtree is known, it offers the detected ones.
+ * Replaces the tab `configuration` with the key/value table that was shown last. Saved layouts can contain this tab.
+ * If no subtree is known, it offers the detected ones.
  */
 import Button from '#app/shared/view/components/base/Button.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';

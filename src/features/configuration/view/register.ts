@@ -55,8 +55,6 @@ childrenModeExtensions.add({
 
 registerView('configuration', {
   title: 'configuration.view.configuration.name',
-  commandTitle: 'configuration.view.configuration.show',
-  keywords: ['properties', '键值', '属性'],
   order: 90,
   icon: Table2,
   location: 'tab',
@@ -67,7 +65,7 @@ registerView('configuration', {
 registerNodeCommand('asConfiguration', {
   title: 'configuration.command.asConfiguration',
   menuTitle: 'configuration.menu.asConfiguration',
-  keywords: ['configuration', 'properties', '配置', '属性'],
+  keywords: ['configuration', 'properties', '配置', '属性', '键值'],
   icon: Table2,
   menu: 'node:subtree',
   order: 80,

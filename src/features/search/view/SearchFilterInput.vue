@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The input for a search filter, which follows the ARIA combobox pattern. Tab accepts a completion and Enter starts the
- * search. A syntax error is underlined and explained.
+ * The input for a search filter, which follows the ARIA combobox pattern. Tab accepts a completion, Enter starts the
+ * search, and the down arrow goes to the results unless completions are shown. A syntax error is underlined and explained.
  */
 import { Search } from '@lucide/vue';
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
@@ -17,13 +17,14 @@ import HighlightedFilterText from './HighlightedFilterText.vue';
 
 const MAX_PATH_COMPLETIONS = 12;
 
-const { connectionId, problem } = defineProps<{
+const { connectionId, problem, hasResults } = defineProps<{
   connectionId: string;
   problem: FilterProblem | null;
   placeholder: string;
+  hasResults: boolean;
 }>();
 const filterText = defineModel<string>({ required: true });
-const emit = defineEmits<{ start: [] }>();
+const emit = defineEmits<{ start: []; enterResults: [] }>();
 const { t, tryTranslate } = useText();
 const id = useId();
 const input = useTemplateRef<HTMLInputElement>('input');
@@ -99,6 +100,7 @@ function onKey(event: KeyboardEvent): void {
   if (event.shiftKey) return;
   if ((event.key === 'Tab' || event.key === 'Enter') && choice !== undefined) void acceptCompletion(choice);
   else if (event.key === 'Enter') submit();
+  else if (event.key === 'ArrowDown' && length === 0 && hasResults) emit('enterResults');
   else if (event.key === 'ArrowDown' && length === 0) showCompletions.value = true;
   else if (event.key === 'ArrowDown') activeIndex.value = (activeIndex.value + 1) % length;
   else if (event.key === 'ArrowUp' && length > 0)

@@ -4,7 +4,7 @@
  * checkbox, or with a modifier key, selects it.
  */
 import { ChevronDown, ChevronRight, Zap } from '@lucide/vue';
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, useTemplateRef } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { isEphemeralStat } from '#core/model/stat.ts';
 import { listNeighbours } from '#app/shared/view/base/distinct-name-part.ts';
@@ -17,6 +17,7 @@ import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import type { MenuAction } from '#app/shared/view/components/base/menu-item.ts';
+import { focusEditor } from '#app/workbench/view/editor-focus.ts';
 import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import type { Excerpt } from '#core/values/excerpt.ts';
 import { formatSnippetForDisplay } from '#app/shared/view/components/patterns/highlighted-snippet.ts';
@@ -41,6 +42,7 @@ const app = useAppStore();
 const order = ref<TableSortOrder>({ key: 'path', reversed: false });
 const collapsedGroups = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
 const activeIndex = ref<number>(-1);
+const table = useTemplateRef<{ focus: () => void; reveal: (at: number) => void }>('table');
 const rows = computed(() =>
   grouped
     ? groupSearchHitsByParent(sortSearchHits(hits, order.value), collapsedGroups.value.names)
@@ -108,9 +110,15 @@ function open(row: SearchHitRow): void {
   else emit('open', row);
 }
 
+/** The znode's tab hides this table, which has the focus. */
+function enter(row: SearchHitRow): void {
+  open(row);
+  if (!('rows' in row)) focusEditor();
+}
+
 function onKey(event: KeyboardEvent): void {
   const row = rows.value[activeIndex.value];
-  if (event.key === 'Enter' && row !== undefined) open(row);
+  if (event.key === 'Enter' && row !== undefined) enter(row);
   else if (!choice.handleKey(event) && !(selection.value.names.size > 0 && runBulkActionForShortcut(event, actions)))
     return;
   event.preventDefault();
@@ -123,10 +131,23 @@ const groupNeighbours = computed(() => {
   const names = rows.value.flatMap((row) => ('rows' in row ? row.name : []));
   return new Map(names.map((name, at) => [name, listNeighbours(names, at, String)]));
 });
+
+/** Focuses the first result, and not the heading of its group. */
+function focus(): void {
+  activeIndex.value = Math.max(
+    0,
+    rows.value.findIndex((row) => !('rows' in row)),
+  );
+  table.value?.reveal(0);
+  table.value?.focus();
+}
+
+defineExpose({ focus });
 </script>
 
 <template>
   <VirtualTable
+    ref="table"
     v-model:active="activeIndex"
     v-model:order="order"
     table-id="searchHits"

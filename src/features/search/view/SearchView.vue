@@ -78,6 +78,7 @@ const { walk } = search;
 const { state } = walk;
 const { waiting, request: runAfterSearch, cancel: cancelWaiting } = useActionAfterSearch(search);
 const field = useTemplateRef<{ focus: () => void }>('field');
+const hitTable = useTemplateRef<{ focus: () => void }>('hitTable');
 const layout = ref<'parents' | 'list'>('parents');
 const selection = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
 /**
@@ -292,7 +293,9 @@ watch(
         :connection-id="connectionId"
         :problem="parsedInput.problem"
         :placeholder="t(scope === 'value' ? 'search.valuePlaceholder' : 'search.placeholder')"
+        :has-results="state.phase !== 'idle' && search.hits.length > 0"
         @start="start()"
+        @enter-results="hitTable?.focus()"
       >
         <SegmentedSwitch v-model="scope" :label="t('search.scope.label')" :options="scopes" @click="focusAfterClick" />
         <ScanControls v-if="access.capabilities.servers || walk.isActive" :walk="walk" />
@@ -362,6 +365,7 @@ watch(
     <template v-else>
       <SearchHitTable
         v-if="search.hits.length > 0"
+        ref="hitTable"
         v-model:selection="selection"
         :connection-id="connectionId"
         :hits="search.hits"

@@ -70,8 +70,6 @@ registerView('search', {
 
 registerView('space', {
   title: 'search.view.space.name',
-  commandTitle: 'search.view.space.show',
-  keywords: ['du', 'size', 'largest', 'count', 'getAllChildrenNumber', '大小', '容量'],
   order: 120,
   icon: ChartPie,
   location: 'tab',
@@ -91,10 +89,9 @@ registerNodeCommand('searchBelow', {
 
 registerNodeCommand('spaceBelow', {
   title: 'search.command.spaceBelow',
-  keywords: ['du', 'size', 'count', 'getAllChildrenNumber', '大小', '容量'],
+  keywords: ['du', 'show', 'largest', 'count', 'getAllChildrenNumber', '大小', '容量'],
   icon: ChartPie,
   menu: 'node:read',
-  when: hasCommandTargetZnode,
   run: ({ connectionId, path }) => useSearchStore().showSpace(connectionId, path),
 });
 

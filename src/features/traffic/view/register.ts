@@ -2,7 +2,6 @@
 
 import { Activity, CircleDot } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { registerCommand } from '#app/shared/view/base/commands.ts';
 import { appStartHooks } from '#app/shared/view/base/start-hooks.ts';
 import { hasLiveServers, isDataDirConnection, registerView } from '#app/shared/view/base/views.ts';
 import { statusBarWarningProviders } from '#app/workbench/view/extensions.ts';
@@ -26,12 +25,6 @@ registerMessages('traffic', trafficMessages);
 declare module '#app/shared/view/base/views.ts' {
   interface Views {
     traffic: true;
-  }
-}
-
-declare module '#app/shared/view/base/commands.ts' {
-  interface FeatureCommands {
-    openTraffic: true;
   }
 }
 
@@ -65,7 +58,7 @@ healthTabExtensions.add({
 
 registerView('traffic', {
   title: 'traffic.view.traffic.name',
-  commandTitle: 'traffic.view.traffic.show',
+  commandTitle: 'traffic.command.openTraffic',
   keywords,
   order: 55,
   icon: Activity,
@@ -74,11 +67,10 @@ registerView('traffic', {
   component: defineAsyncComponent(() => import('./DataDirTrafficView.vue')),
 });
 
-registerCommand('openTraffic', { title: 'traffic.command.openTraffic', keywords, menu: 'view:commands' });
-
+// A live connection has its traffic in Health, which the same command opens.
 appStartHooks.add(() => {
   const workbench = useWorkbenchStore();
-  useCommandsStore().register('openTraffic', {
+  useCommandsStore().register('showTraffic', {
     run: () => useHealthStore().show(workbench.shownId ?? '', 'traffic'),
     enabled: () => workbench.shown !== undefined && hasLiveServers(workbench.shown),
   });

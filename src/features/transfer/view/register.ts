@@ -103,7 +103,7 @@ registerNodeCommand('moveNode', {
 registerNodeCommand('compareNode', {
   title: 'transfer.command.compareNode',
   menuTitle: 'transfer.menu.compareNode',
-  keywords: ['diff', '对比', '差异'],
+  keywords: ['diff', 'compare subtrees', '对比', '差异'],
   icon: GitCompare,
   menu: 'node:subtree',
   order: 50,

@@ -25,6 +25,7 @@ import { NODE_CREATE_MODES, useZnodeOperationsStore, type ZnodeCreateMode } from
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import { focusEditor } from '#app/workbench/view/editor-focus.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import ConfirmDialog from '#app/shared/view/components/base/ConfirmDialog.vue';
@@ -220,7 +221,11 @@ async function create(closed: AbortSignal): Promise<boolean> {
     void tree.of(connectionId).showCreated(created.path);
     const message = t(created.recovered ? 'node.create.recovered' : 'node.create.created', { path: created.path });
     toasts.show(message, 'success', undefined, connectionId);
-    return true;
+    if (value.stored?.length || closed.aborted) return true;
+
+    // The editor asks for data, and keys that went to the tree instead would select another znode.
+    emit('close');
+    focusEditor();
   } catch (thrown) {
     const error = toUiFailure(thrown);
     if (!error.retrySafe) unconfirmedPath.value = sentPath;

@@ -53,7 +53,12 @@ const MAX_QUEUED_OPEN_REQUESTS = 100;
 const NO_EDITS = { edits: 0, unstored: 0 };
 
 type HostCall =
-  'window.showLogs' | 'window.checkForUpdates' | 'window.details' | 'window.choosePath' | 'window.saveFile';
+  | 'window.changeDisplay'
+  | 'window.showLogs'
+  | 'window.checkForUpdates'
+  | 'window.details'
+  | 'window.choosePath'
+  | 'window.saveFile';
 type WindowHandlers = CommandHandlersFor<
   | 'window.activate'
   | 'window.takeOpenRequests'
@@ -147,6 +152,10 @@ function createHostHandlers(host: NativeWindowFunctions | undefined): CommandHan
     'window.showLogs': () => {
       host?.showLogs();
       return { shown: host !== undefined };
+    },
+    'window.changeDisplay': ({ action }) => {
+      host?.changeDisplay(action);
+      return {};
     },
     'window.checkForUpdates': () => {
       host?.checkForUpdates();

@@ -8,19 +8,25 @@ import {
   ChevronsDownUp,
   ClipboardPaste,
   CloudDownload,
+  Columns2,
   Copy,
   CopyPlus,
   Eye,
+  EyeOff,
   FilePlus2,
+  FileText,
   History,
   KeyRound,
+  Link,
   PencilLine,
   RefreshCw,
   Scissors,
+  SquarePlus,
   Star,
   Trash2,
   Undo2,
   Users,
+  X,
 } from '@lucide/vue';
 import type { Component } from 'vue';
 import { znodeClipboard } from './znode-clipboard.ts';
@@ -41,7 +47,8 @@ export interface UiCommandOptions {
    */
   readonly keywords?: readonly string[];
   /**
-   * The global shortcuts of the command, such as `Mod+Shift+P`. Menus show the first one. `Mod` is Control, or Command
+   * The global shortcuts of the command, such as `Mod+Shift+P`. Menus show the first one that works in their
+   * host, so the desktop's comes before the browser's. `Mod` is Control, or Command
    * on a Mac. Shortcuts that a Mac cannot use are replaced there (see `adaptShortcutsToPlatform`).
    *
    * Mod+0, Mod+- and Mod+= are reserved for zoom. Browsers reserve others (see `listUsableShortcuts`).
@@ -92,7 +99,7 @@ const defineCommandTable = <const Rows extends Readonly<Record<string, UiCommand
 
 export const BUILT_IN_COMMANDS = defineCommandTable({
   newConnection: {
-    keys: ['Mod+Alt+N', 'Mod+N'],
+    keys: ['Mod+N', 'Mod+Alt+N'],
     menu: 'file:new',
     keywords: ['connect', 'add', 'server', 'ensemble', 'zkCli', '连接', '集群'],
   },
@@ -141,10 +148,10 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     ],
   },
   reopenConnection: { destroys: true, menu: 'file:connection', keywords: ['reconnect', '重连'] },
-  reopenTab: { keys: ['Alt+T', 'Mod+Shift+T'], menu: 'file:close', keywords: ['restore', 'undo', '恢复'] },
-  closeTab: { keys: ['Alt+W', 'Mod+W'], destroys: true, menu: 'file:close' },
+  reopenTab: { keys: ['Mod+Shift+T', 'Alt+T'], menu: 'file:close', keywords: ['restore', 'undo', '恢复'] },
+  closeTab: { keys: ['Mod+W', 'Alt+W'], destroys: true, menu: 'file:close' },
   closeConnection: {
-    keys: ['Mod+Shift+Alt+W', 'Mod+Shift+W'],
+    keys: ['Mod+Shift+W', 'Mod+Shift+Alt+W'],
     destroys: true,
     menu: 'file:close',
     keywords: ['disconnect', 'quit', '断开'],
@@ -191,6 +198,13 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     when: hasCommandTargetZnode,
     menu: 'node:change',
     keywords: ['addWatch', 'subscribe', 'znode', 'node', '订阅'],
+  },
+  unwatchNode: {
+    live: true,
+    icon: EyeOff,
+    when: hasCommandTargetZnode,
+    menu: 'node:change',
+    keywords: ['removeWatches'],
   },
   deleteNode: {
     live: true,
@@ -251,12 +265,23 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
   },
   copyPath: { icon: Copy, keys: ['Mod+Shift+C'], when: hasCommandTargetZnode, menu: 'node:copy' },
   copyName: { when: hasCommandTargetZnode, menu: 'node:copy' },
-  collapseAll: { icon: ChevronsDownUp, menu: 'node:tree' },
+  copyData: {
+    icon: FileText,
+    when: hasCommandTargetZnode,
+    menu: 'node:copy',
+    keywords: ['value', 'text', '值', '内容'],
+  },
+  copyLink: { live: true, icon: Link, menu: 'node:copy', keywords: ['url', 'share', '分享'] },
+  openInNewTab: { icon: SquarePlus, when: hasCommandTargetZnode, menu: 'node:tree' },
+  openBeside: { icon: Columns2, when: hasCommandTargetZnode, menu: 'node:tree' },
+  toggleFavourite: { icon: Star, menu: 'node:tree', keywords: ['favorite', 'add', 'bookmark', 'star', '书签'] },
+  removeRoot: { icon: X, menu: 'node:tree' },
 
   /** Opens the app's menu when there is no native menu bar. This command is not in any menu itself. */
   showMenu: { keys: ['F10'] },
-  showPalette: { keys: ['Mod+Shift+P', 'F1'], menu: 'view:commands' },
+  showPalette: { keys: ['Mod+Shift+P', 'F1'], menu: 'view:commands', keywords: ['palette'] },
   refresh: { keys: ['F5', 'Mod+R'], menu: 'view:commands', keywords: ['reload', '重新加载'] },
+  collapseAll: { icon: ChevronsDownUp, menu: 'view:commands', keywords: ['tree'] },
   toggleTree: { keys: ['Mod+B'], menu: 'view:panel', keywords: ['sidebar', 'hide', '侧边栏'] },
   togglePanel: { keys: ['Mod+J'], menu: 'view:panel' },
   showNotifications: { keys: ['F9'], menu: 'view:panel', keywords: ['toast', 'messages', 'errors', '消息'] },
@@ -274,8 +299,6 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     menu: 'go:path',
     keywords: ['ls', 'get', 'getAcl', 'stat', 'cd', 'open', 'znode', 'node', '打开', '跳转', '节点', '查看'],
   },
-  copyLink: { menu: 'go:path', keywords: ['url', 'share', '分享'] },
-  toggleFavourite: { icon: Star, menu: 'go:path', keywords: ['favorite', 'bookmark', 'star', '书签'] },
   back: { keys: ['Alt+ArrowLeft'], menu: 'go:navigation' },
   forward: { keys: ['Alt+ArrowRight'], menu: 'go:navigation' },
   goToParent: { keys: ['Alt+ArrowUp'], menu: 'go:navigation' },
@@ -292,8 +315,10 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
   showAclTab: { keys: ['Alt+3'], menu: 'go:focus' },
   showWatchersTab: { keys: ['Alt+4'], menu: 'go:focus' },
   showHistoryTab: { keys: ['Alt+5'], menu: 'go:focus' },
-  nextTab: { keys: ['Mod+PageDown', 'Mod+Tab', 'Alt+PageDown'], menu: 'go:tab' },
-  previousTab: { keys: ['Mod+PageUp', 'Mod+Shift+Tab', 'Alt+PageUp'], menu: 'go:tab' },
+  nextTab: { keys: ['Mod+PageDown', 'Alt+PageDown'], menu: 'go:tab' },
+  previousTab: { keys: ['Mod+PageUp', 'Alt+PageUp'], menu: 'go:tab' },
+  lastUsedTab: { keys: ['Mod+Tab', 'Alt+Q'], menu: 'go:tab', keywords: ['recent', '最近'] },
+  leastUsedTab: { keys: ['Mod+Shift+Tab', 'Shift+Alt+Q'], menu: 'go:tab' },
   startPage: { keys: ['Alt+Home'], menu: 'go:connection', keywords: ['home', 'connections', '首页', '主页'] },
   nextConnection: { keys: ['Mod+Alt+PageDown'], menu: 'go:connection' },
   previousConnection: { keys: ['Mod+Alt+PageUp'], menu: 'go:connection' },

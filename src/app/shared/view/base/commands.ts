@@ -6,12 +6,12 @@
 import { languages, type MessageKey } from '../i18n/i18n.ts';
 import {
   BUILT_IN_COMMANDS,
-  type UiCommandOptions,
   type MenuName,
   type StaticCommandId,
   type BuiltInNodeCommandId,
   type CommandTargetZnode,
 } from './app-commands.ts';
+import { CONTROL_COMMANDS, type CommandDefinition, type ControlCommandId } from './control-commands.ts';
 import { isCommandOffered, isViewer } from './viewer.ts';
 
 /** A feature adds the ID of each of its commands here by declaration merging. */
@@ -24,16 +24,11 @@ export interface FeatureNodeCommands {}
 
 export type NodeCommandId = BuiltInNodeCommandId | keyof FeatureNodeCommands;
 export type RegisteredCommandId =
-  StaticCommandId | `language.${string}` | keyof FeatureCommands | keyof FeatureNodeCommands;
+  StaticCommandId | ControlCommandId | `language.${string}` | keyof FeatureCommands | keyof FeatureNodeCommands;
 
 export interface ZnodeCommandTarget {
   readonly connectionId: string;
   readonly path: string;
-}
-
-export interface CommandDefinition extends UiCommandOptions {
-  readonly title: MessageKey;
-  readonly titleParams?: Readonly<Record<string, string>>;
 }
 
 export interface NodeCommandDefinition extends CommandDefinition {
@@ -48,12 +43,9 @@ export interface NodeCommandDefinition extends CommandDefinition {
 const definitions = new Map<
   string,
   CommandDefinition & Partial<Pick<NodeCommandDefinition, 'menuTitle' | 'run' | 'getProgress'>>
->(
-  (Object.keys(BUILT_IN_COMMANDS) as StaticCommandId[]).map((id) => [
-    id,
-    { ...BUILT_IN_COMMANDS[id], title: `command.${id}` },
-  ]),
-);
+>(Object.entries(CONTROL_COMMANDS));
+for (const id of Object.keys(BUILT_IN_COMMANDS) as StaticCommandId[])
+  definitions.set(id, { ...BUILT_IN_COMMANDS[id], title: `command.${id}` });
 
 type CommandGroups = readonly (readonly [menu: string, ids: readonly RegisteredCommandId[]])[];
 /** The cached result of `groupCommands`, which every menu update and key press needs. */
@@ -121,6 +113,6 @@ export const getMenuGroups = (menu: MenuName): readonly (readonly RegisteredComm
 export const getMenuGroup = (name: `${MenuName}:${string}`): readonly RegisteredCommandId[] =>
   getCommandGroups().flatMap(([menuGroup, ids]) => (menuGroup === name ? ids : []));
 
-/** Returns the ids of the commands that act on one znode, in the order in which menus show them. */
+/** Returns the IDs of the commands that act on one znode. `layOutNodeMenu` arranges them. */
 export const listZnodeCommandIds = (): readonly NodeCommandId[] =>
   getMenuGroups('node').flat() as readonly NodeCommandId[];

@@ -34,6 +34,8 @@ const MAC_REPLACEMENTS: Readonly<Record<string, string | readonly string[]>> = {
   ...Object.fromEntries([1, 2, 3, 4, 5].map((digit) => [`Alt+${digit}`, `Ctrl+${digit}`])),
   'Alt+W': 'Ctrl+W',
   'Alt+T': 'Ctrl+Shift+T',
+  'Alt+Q': 'Ctrl+Q',
+  'Shift+Alt+Q': 'Ctrl+Shift+Q',
   'Alt+PageDown': [],
   'Alt+PageUp': [],
   // macOS uses these shortcuts to switch applications, close all windows and create a sticky note.

@@ -26,5 +26,14 @@ const VIEWER_COMMANDS: ReadonlySet<string> = new Set(
   nextTab previousTab startPage nextConnection previousConnection showShortcuts showAbout`.split(/\s+/),
 );
 
+/** The commands of toolbars and menus that change only what this page shows, or copy from it. */
+const VIEWER_CONTROL_COMMANDS: ReadonlySet<string> = new Set(
+  `unwatchNode copyData openInNewTab openBeside removeRoot lastUsedTab leastUsedTab closeOtherTabs closeAllTabs keepTab
+  revealInTree refreshTree sortNaturally sortByCodeUnit sortIgnoringCase sortDescending toggleInspector toggleWrapping
+  toggleSecrets showLayers saveDataFile saveContentFile switchChildrenMode`.split(/\s+/),
+);
+/** The families of commands, such as `language.en`, that they have whole. */
+const VIEWER_COMMAND_FAMILY = /^(language|showAs|layout)\./;
+
 export const isCommandOffered = (id: string): boolean =>
-  !hasViewerKey || VIEWER_COMMANDS.has(id) || id.startsWith('language.');
+  !hasViewerKey || VIEWER_COMMANDS.has(id) || VIEWER_CONTROL_COMMANDS.has(id) || VIEWER_COMMAND_FAMILY.test(id);

@@ -27,8 +27,8 @@ export type ViewName = keyof Views;
 export interface ViewDefinition {
   /** The view's name, on its tab and in the rail. */
   readonly title: MessageKey;
-  /** The name of the command that shows the view. */
-  readonly commandTitle: MessageKey;
+  /** The name of the command that shows the view. Omit it if a znode command opens the view, so that it has no twin. */
+  readonly commandTitle?: MessageKey;
   /** Other terms under which the command palette finds the view. See `UiCommandOptions.keywords`. */
   readonly keywords?: readonly string[];
   /** The sort position of this view. It applies to the rail, the bottom panel and the View menu. */
@@ -127,3 +127,7 @@ export const listConnectionViews = (
       (location === undefined || view.location === location) &&
       (connection === undefined || (view.isAvailable?.(connection) ?? true)),
   );
+
+/** Returns the views that have a command of their own. */
+export const listViewsWithCommand = (): readonly RegisteredView[] =>
+  listConnectionViews(undefined).filter(({ commandTitle }) => commandTitle !== undefined);

@@ -6,7 +6,7 @@ import { clusterMessages } from '#app/ensemble/view/i18n/en/cluster.ts';
 import { activityMessages } from '#app/activity/view/i18n/en/activity.ts';
 import { jobReviewMessages } from '#app/compare/view/i18n/en/job-review.ts';
 import { compareMessages } from '#app/compare/view/i18n/en/compare.ts';
-import { commandMessages } from '#app/workbench/view/i18n/en/commands.ts';
+import { commandMessages, controlsMessages } from '#app/workbench/view/i18n/en/commands.ts';
 import { commonMessages } from './en/common.ts';
 import { connectionMessages } from '#app/connections/view/i18n/en/connection.ts';
 import { desktopMessages } from '#app/workbench/view/i18n/en/desktop.ts';
@@ -42,6 +42,7 @@ export const englishAppMessages = {
   cluster: clusterMessages,
   activity: activityMessages,
   command: commandMessages,
+  controls: controlsMessages,
   common: commonMessages,
   compare: compareMessages,
   jobReview: jobReviewMessages,

@@ -3,7 +3,7 @@
 import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
 import { DEFAULT_APP_SETTINGS, type AppNotice, type AppSettings } from '../../contract/app.ts';
-import type { FilePickerRequest } from '../../contract/window.ts';
+import type { FilePickerRequest, WindowDisplayAction } from '../../contract/window.ts';
 import type { CommandResult } from '../../contract/contract.ts';
 import { applyLanguage } from '../i18n/i18n.ts';
 import { useText } from '../i18n/use-text.ts';
@@ -22,6 +22,10 @@ export type AppInfo = CommandResult<'app.info'>;
  * @throws ApiError if the call fails.
  */
 const showLogs = async (): Promise<void> => void (await getBackend().call('window.showLogs', {}));
+
+/** Zooms the desktop app's window, or toggles its full screen. @throws ApiError if the call fails. */
+const changeDisplay = async (action: WindowDisplayAction): Promise<void> =>
+  void (await getBackend().call('window.changeDisplay', { action }));
 
 /**
  * Starts a check for updates, whose result the desktop app shows.
@@ -65,7 +69,7 @@ const saveFile = async (name: string, bytes: Uint8Array<ArrayBuffer>): Promise<s
  * The actions that the host performs for this window. They are defined outside the store, because they do not use its
  * state.
  */
-const windowActions = { showLogs, checkForUpdates, readDetails, readManualPage, choosePath, saveFile };
+const windowActions = { showLogs, changeDisplay, checkForUpdates, readDetails, readManualPage, choosePath, saveFile };
 
 function showNotice({ message, messageKeyed, level }: AppNotice): void {
   if (level === 'info') return;

@@ -73,7 +73,6 @@ export interface Dialogs {
   manual: { readonly startPage?: string };
   shortcuts: object;
   about: object;
-  palette: object;
   /** With `earlier`, it shows that report again instead of scanning. */
   accessReport: { readonly connectionId: string; readonly path: string; readonly earlier?: EarlierAccessReport };
   saveAll: { readonly connectionId: string };

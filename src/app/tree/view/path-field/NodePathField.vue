@@ -220,11 +220,20 @@ if (keep) {
 /** Focuses the field with `text` selected in it. */
 async function focus(text: string): Promise<void> {
   inputText.value = escapeForDisplay(text);
+  edited.value = false;
   await nextTick();
   input.value?.focus();
+  input.value?.select();
 }
 
-defineExpose({ focus });
+/** Focuses the field as if the user had typed `text`. */
+async function startWith(text: string): Promise<void> {
+  await focus(text);
+  edited.value = true;
+  input.value?.setSelectionRange(text.length, text.length);
+}
+
+defineExpose({ focus, startWith });
 </script>
 
 <template>
@@ -288,10 +297,7 @@ defineExpose({ focus });
           <template v-else>
             <component :is="suggestion.icon" class="sign" :size="12" aria-hidden="true" />
             <span class="truncate">{{ suggestion.label }}</span>
-            <span v-if="suggestion.unavailableReason" class="reason text-note push-end">{{
-              suggestion.unavailableReason
-            }}</span>
-            <kbd v-else-if="suggestion.keys" class="text-note push-end">{{ suggestion.keys }}</kbd>
+            <span class="detail text-note push-end">{{ suggestion.unavailableReason ?? suggestion.detail }}</span>
           </template>
         </li>
       </ul>
@@ -391,9 +397,7 @@ ul {
   color: var(--accent);
 }
 
-.reason,
-kbd {
-  font-family: inherit;
+.detail {
   white-space: nowrap;
 }
 </style>

@@ -53,7 +53,8 @@ export interface PathFieldAction {
   readonly id: string;
   readonly label: string;
   readonly icon: Component;
-  readonly keys?: string | undefined;
+  /** A shortcut or a short remark, shown at the right. */
+  readonly detail?: string | undefined;
   /** Whether the field keeps its focus and text while the action runs. */
   readonly staysOpen?: boolean;
   /** Explains why the action cannot run now. It is undefined for an available action. */

@@ -8,7 +8,12 @@ import { computed, watch } from 'vue';
 import type { AppSettings } from '#app/shared/contract/app.ts';
 import type { NativeMenuItem, NativeMenuDefinition } from '#app/shared/contract/window.ts';
 import type { StaticCommandId } from '#app/shared/view/base/app-commands.ts';
-import { getCommandDefinition, getMenuGroup, getMenuGroups } from '#app/shared/view/base/commands.ts';
+import {
+  getCommandDefinition,
+  getMenuGroup,
+  getMenuGroups,
+  listZnodeCommandIds,
+} from '#app/shared/view/base/commands.ts';
 import { isEditCommand, runEditCommand } from '#app/shared/view/base/edit-commands.ts';
 import { listConnectionViews } from '#app/shared/view/base/views.ts';
 import { getCommandLabelKey, type CommandId } from '#app/shared/view/i18n/command-name.ts';
@@ -19,6 +24,7 @@ import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { isMac, useCommandsStore } from '#app/shared/view/stores/commands.ts';
 import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
+import { layOutNodeMenu } from '#app/explorer/view/node-menu-layout.ts';
 
 const MENUS = ['file', 'node', 'view', 'go', 'help'] as const;
 
@@ -38,7 +44,6 @@ function listSubmenus(menu: (typeof MENUS)[number]) {
     { menu: 'view', name: 'panel', groups: [getMenuGroup('view:panel'), listViewCommands('panel')] },
     { menu: 'view', name: 'theme', groups: [getMenuGroup('view:theme')] },
     { menu: 'view', name: 'language', groups: [getMenuGroup('view:language')] },
-    { menu: 'node', name: 'subtree', groups: [getMenuGroup('node:subtree')] },
     { menu: 'go', name: 'focus', groups: [getMenuGroup('go:focus')] },
     { menu: 'go', name: 'switch', groups: [getMenuGroup('go:tab'), getMenuGroup('go:connection')] },
   ] as const;
@@ -93,7 +98,25 @@ export const useMenusStore = defineStore('menus', () => {
   const toEntryGroups = (groups: CommandGroups): NativeMenuItem[][] =>
     groups.map((group) => group.filter(isOffered).map(toMenuEntry)).filter((group) => group.length > 0);
 
+  /** As in the tree, Unwatch replaces Watch, and only a root that the user has added can be removed. */
+  function isRelevant(id: CommandId): boolean {
+    if (id === 'watchNode') return !commands.available.includes('unwatchNode');
+    return (id !== 'unwatchNode' && id !== 'removeRoot') || commands.available.includes(id);
+  }
+
+  function buildNodeMenu(): NativeMenuDefinition {
+    const { main, more } = layOutNodeMenu(listZnodeCommandIds().filter(isRelevant));
+    return {
+      name: 'node',
+      label: t('workbench.menus.node'),
+      groups: toEntryGroups(main),
+      submenus: [{ label: t('tree.menu.more'), groups: toEntryGroups(more) }],
+    };
+  }
+
   function buildMenu(name: (typeof MENUS)[number]): NativeMenuDefinition {
+    if (name === 'node') return buildNodeMenu();
+
     const submenus = listSubmenus(name);
     const nested = new Set<CommandId>(submenus.flatMap(({ groups }) => groups.flat()));
     return {

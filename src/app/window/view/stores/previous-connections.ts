@@ -9,6 +9,7 @@ import { usePasswordStorageStore } from '#app/secrets/view/stores/password-stora
 import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
 import { useSecretsStore } from '#app/secrets/view/stores/secrets.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
+import { focusTreeOf } from '#app/workbench/view/editor-focus.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { saveVersionedEntry } from '#app/shared/view/base/stored-entries.ts';
 
@@ -101,7 +102,10 @@ export const usePreviousConnectionsStore = defineStore('previousConnections', ()
     try {
       const state = await connections.open(profile.id);
       workbench.ensureWorkspace(state);
-      if (shouldShow()) workbench.showOnLeft(state.connectionId);
+      if (shouldShow()) {
+        workbench.showOnLeft(state.connectionId);
+        focusTreeOf(state.connectionId);
+      }
       if (state.readOnly && !profile.readOnly)
         toasts.show(t('workbench.reopenedReadOnly', { name: profile.name }), 'info');
     } catch (thrown) {

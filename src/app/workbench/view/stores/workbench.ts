@@ -18,6 +18,7 @@ import {
   type SavedTabs,
   type TabRef,
 } from '../editor-groups.ts';
+import { focusTreeOf } from '../editor-focus.ts';
 import { HOME_VIEW, listConnectionViews } from '#app/shared/view/base/views.ts';
 import type { ViewName } from '#app/shared/view/i18n/command-name.ts';
 import { useActivityPageStore } from './activity-page.ts';
@@ -132,14 +133,16 @@ function createConnectionActions(groups: Ref<EditorGroups>, ensureWorkspace: (st
   }
 
   /**
-   * Opens a saved connection, or switches to it if it is already open.
+   * Opens a saved connection, or switches to it if it is already open, and focuses its tree.
    *
    * @param isChosen Whether the user has just chosen it by name. Otherwise production opens read-only.
    * @throws ApiError if the connection cannot be opened.
    */
   async function openProfile(profileId: string, isChosen = false): Promise<void> {
     const open = connections.list.find((state) => state.profileId === profileId);
-    show((open ?? (await connections.open(profileId, isChosen))).connectionId);
+    const { connectionId } = open ?? (await connections.open(profileId, isChosen));
+    show(connectionId);
+    focusTreeOf(connectionId);
   }
 
   /** Reopens a connection, and shows its replacement if it was retargeted. @throws ApiError if the call fails. */

@@ -60,11 +60,8 @@ describe('escapes in properties', () => {
 test('each znode command has one place in the menu, and unknown commands go into View', () => {
   const ids = ['deleteNode', 'createChild', 'copyPath', 'added'];
   expect(layOutNodeMenu(ids)).toEqual({
-    main: ['createChild', 'deleteNode'],
-    submenus: [
-      { name: 'copy', ids: ['copyPath'] },
-      { name: 'view', ids: ['added'] },
-    ],
+    main: [['createChild'], ['copyPath'], ['deleteNode']],
+    more: [['added']],
   });
 });
 

@@ -36,6 +36,7 @@ defineProps<{ items: readonly MenuItem[]; select: (item: MenuAction) => void }>(
       v-bind="getMenuCheckboxAttributes(item)"
       class="menu-item"
       :class="{ danger: item.danger }"
+      :data-command="item.id"
       :disabled="item.disabled ?? false"
       @select="select(item)"
     >

@@ -6,6 +6,7 @@
 
 import { useCommandsStore, type UiCommandHandler, type CommandId } from '../../stores/commands.ts';
 import { useEditorGroup } from '../../base/editor-group-context.ts';
+import type { MenuAction, MenuItem } from './menu-item.ts';
 import { runWhileOnScreen } from './use-is-on-screen.ts';
 
 export function useCommandHandler(
@@ -26,4 +27,17 @@ export function useCommandHandler(
     dispose = null;
   };
   runWhileOnScreen(register, unregister);
+}
+
+/** Lets the items of a menu handle the commands with their IDs. A command is enabled while its item is. */
+export function useMenuCommands(ids: readonly CommandId[], listItems: () => readonly MenuItem[]): void {
+  for (const id of ids) {
+    const findAction = () =>
+      listItems().find((item): item is MenuAction => item.id === id && 'run' in item && item.disabled !== true);
+    useCommandHandler(
+      id,
+      () => findAction()?.run(),
+      () => findAction() !== undefined,
+    );
+  }
 }

@@ -78,6 +78,7 @@ function listChecked(): Row[] {
 }
 
 defineExpose({
+  focus: () => list.value?.focus(),
   scrollToTop: () => list.value?.scrollTo(0),
   reveal: (at: number) => list.value?.reveal(at),
   /** Keeps the visible rows in place after this many rows were added above them. */

@@ -15,7 +15,7 @@ export const fileMessages = {
   compare: 'Compare…',
   nodes: '{n} {n|znode|znodes}',
   readOnly: 'Files are read-only. To edit these znodes, copy them to an ensemble.',
-  readInfo: 'Version {version}, modified {time} (read from {file})',
+  readInfo: 'Modified {time} (read from {file})',
   readInfoForeign: 'From {file}',
   redacted: 'Its secrets are placeholders.',
   noStatTitle: 'No Stat fields',

@@ -18,7 +18,7 @@ export const fileMessages: TranslationOf<typeof en> = {
   compare: '比较…',
   nodes: '{n} 个节点',
   readOnly: '文件为只读。如需修改其中的节点，请先将节点复制到集群。',
-  readInfo: '版本 {version}，修改于 {time}，来自 {file}',
+  readInfo: '修改于 {time}，来自 {file}',
   readInfoForeign: '来自 {file}',
   redacted: '其中的敏感信息已替换为占位符。',
   noStatTitle: '没有 Stat 信息',

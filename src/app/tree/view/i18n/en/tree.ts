@@ -1,13 +1,6 @@
 /** Messages for the znode tree. */
 
 export const treeMessages = {
-  submenus: {
-    copy: 'Copy as text',
-    transfer: 'Transfer and compare',
-    history: 'Snapshots and changes',
-    access: 'Access and quota',
-    view: 'View',
-  },
   create: 'New znode…',
   exportNode: 'Export subtree…',
   importNode: 'Import subtree…',
@@ -39,7 +32,6 @@ export const treeMessages = {
   sortIgnoreCase: 'Ignore case',
   sortDescending: 'Descending',
   refreshAll: 'Refresh tree',
-  collapseAll: 'Collapse all',
   options: 'Tree options',
   drag: { copy: 'Copy {n} {n|znode|znodes}', move: 'Move {n} {n|znode|znodes}' },
   paste: {
@@ -105,19 +97,16 @@ export const treeMessages = {
   many: { copyPath: 'Copy paths' },
   /** Shorter command labels for a znode's context menu. */
   menu: {
-    unwatch: 'Unwatch',
+    more: 'More',
     cutNodes: 'Cut',
     copyNodes: 'Copy',
     pasteNodes: 'Paste',
     duplicateNodes: 'Duplicate…',
-    openBeside: 'Open to the side',
     addFavourite: 'Add to favourites',
     removeFavourite: 'Remove from favourites',
-    openInNewTab: 'Open in new tab',
     refreshBranch: 'Refresh',
     createChild: 'New child…',
     setAclBelow: 'Set ACL recursively…',
     subtreeHistory: 'Show my changes in subtree',
-    removeRoot: 'Remove from tree',
   },
 };

@@ -4,7 +4,6 @@ import type { TranslationOf } from '#app/shared/view/i18n/message-types.ts';
 import type { treeMessages as en } from '../en/tree.ts';
 
 export const treeMessages: TranslationOf<typeof en> = {
-  submenus: { copy: '复制为文本', transfer: '迁移与比较', history: '快照与变更', access: '权限与配额', view: '查看' },
   create: '新建节点…',
   exportNode: '导出子树…',
   importNode: '导入子树…',
@@ -35,7 +34,6 @@ export const treeMessages: TranslationOf<typeof en> = {
   sortIgnoreCase: '忽略大小写',
   sortDescending: '降序',
   refreshAll: '刷新节点树',
-  collapseAll: '全部折叠',
   options: '节点树选项',
   drag: { copy: '复制 {n} 个节点', move: '移动 {n} 个节点' },
   paste: {
@@ -98,19 +96,16 @@ export const treeMessages: TranslationOf<typeof en> = {
   many: { copyPath: '复制路径' },
   /** Shorter command labels for a znode's context menu. */
   menu: {
-    unwatch: '取消监听',
+    more: '更多',
     cutNodes: '剪切',
     copyNodes: '复制',
     pasteNodes: '粘贴',
     duplicateNodes: '创建副本…',
-    openBeside: '在侧边打开',
     addFavourite: '收藏',
     removeFavourite: '取消收藏',
-    openInNewTab: '在新标签页中打开',
     refreshBranch: '刷新',
     createChild: '新建子节点…',
     setAclBelow: '递归设置 ACL…',
     subtreeHistory: '查看我在子树中的变更',
-    removeRoot: '从树中移除',
   },
 };

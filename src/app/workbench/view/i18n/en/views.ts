@@ -8,6 +8,6 @@ export const viewMessages = {
   feed: { name: 'Watch events', show: 'Show watch events in panel' },
   cluster: { name: 'Cluster', show: 'Show Cluster' },
   activity: { name: 'Activity', show: 'Show Activity' },
-  compare: { name: 'Compare', show: 'Compare subtrees' },
+  compare: { name: 'Compare' },
   requests: { name: panelsMessages.requests, show: 'Show request log' },
 };

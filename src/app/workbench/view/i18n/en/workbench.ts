@@ -37,7 +37,6 @@ export const workbenchMessages = {
     panel: 'Panel',
     theme: 'Theme',
     language: 'Language',
-    subtree: 'Subtree',
     focus: 'Focus',
     switch: 'Switch to',
   },
@@ -57,8 +56,7 @@ export const workbenchMessages = {
   wideCompletions: 'Too many children to suggest ({count})',
   completionFailed: 'Cannot list the children of {path}',
   recentPaths: 'Recent',
-  palette: 'Commands',
-  palettePlaceholder: 'Type a command',
+  switchTo: 'Switch to {name}',
   paletteEmpty: 'No matching commands',
   /** The reasons that the palette shows beside a command that cannot run now. */
   unavailable: {
@@ -67,6 +65,7 @@ export const workbenchMessages = {
     noChildZnode: 'Select a znode other than the root',
     file: 'Not available for files',
     connection: 'Not available for this connection',
+    browser: 'Use your browser’s menu',
     now: 'Not available here',
   },
   panel: 'Panel',

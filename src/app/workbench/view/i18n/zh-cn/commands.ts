@@ -1,11 +1,11 @@
 /** The command labels that the palette and the menus show. */
 
 import type { TranslationOf } from '#app/shared/view/i18n/message-types.ts';
-import type { commandMessages as en } from '../en/commands.ts';
+import type { commandMessages as en, controlsMessages as enControls } from '../en/commands.ts';
 
 export const commandMessages: TranslationOf<typeof en> = {
   showMenu: '打开菜单',
-  showPalette: '命令面板',
+  showPalette: '显示所有命令',
   goToPath: '转到路径或运行命令…',
   newConnection: '新建连接…',
   openFile: '打开文件…',
@@ -39,6 +39,10 @@ export const commandMessages: TranslationOf<typeof en> = {
   goToParent: '转到父节点',
   copyPath: '复制路径',
   copyName: '复制名称',
+  copyData: '复制数据',
+  openInNewTab: '在新标签页中打开',
+  openBeside: '在侧边打开',
+  removeRoot: '从树中移除',
   createChild: '新建子节点…',
   deleteNode: '删除…',
   cutNodes: '剪切节点',
@@ -48,11 +52,14 @@ export const commandMessages: TranslationOf<typeof en> = {
   undoLastWrite: '撤销上一次写入…',
   renameNode: '重命名…',
   watchNode: '监听',
+  unwatchNode: '取消监听',
   collapseAll: '全部折叠',
   reopenTab: '重新打开已关闭的标签页',
   closeTab: '关闭标签页',
   nextTab: '下一个标签页',
   previousTab: '上一个标签页',
+  lastUsedTab: '上次使用的标签页',
+  leastUsedTab: '最久未用的标签页',
   save: '保存',
   saveAll: '全部保存…',
   togglePanel: '显示或隐藏面板',
@@ -72,4 +79,35 @@ export const commandMessages: TranslationOf<typeof en> = {
   showLogs: '显示日志文件',
   copyDetails: '复制问题反馈所需的信息',
   settings: '设置…',
+};
+
+export const controlsMessages: TranslationOf<typeof enControls> = {
+  zoomIn: '放大',
+  zoomOut: '缩小',
+  resetZoom: '重置缩放',
+  toggleFullScreen: '进入或退出全屏',
+  sortIgnoringCase: '排序：忽略大小写',
+  sortDescending: '排序：降序',
+  closeOtherTabs: '关闭其他标签页',
+  closeAllTabs: '关闭全部标签页',
+  keepTab: '保持标签页打开',
+  toggleInspector: '显示或隐藏详情面板',
+  toggleSecrets: '显示或隐藏敏感信息',
+  revertEdits: '还原未保存的修改',
+  showAs: {
+    auto: '按自动识别的格式显示数据',
+    json: '以 JSON 显示数据',
+    xml: '以 XML 显示数据',
+    yaml: '以 YAML 显示数据',
+    properties: '以 Properties 显示数据',
+    text: '以文本显示数据',
+    hex: '以十六进制显示数据',
+  },
+  layout: {
+    stored: '显示格式：原始',
+    formatted: '显示格式：格式化',
+    decoded: '显示格式：解码',
+    table: '显示格式：表格',
+  },
+  switchChildrenMode: '在列表与表格之间切换子节点视图',
 };

@@ -10,6 +10,6 @@ export const viewMessages: TranslationOf<typeof en> = {
   feed: { name: '监听事件', show: '在面板中显示监听事件' },
   cluster: { name: '集群', show: '显示集群' },
   activity: { name: '操作记录', show: '显示操作记录' },
-  compare: { name: '比较', show: '比较子树' },
+  compare: { name: '比较' },
   requests: { name: panelsMessages.requests, show: '显示请求日志' },
 };

@@ -61,7 +61,7 @@ export const configurationMessages = {
     setting: 'To list watchers, add this line to zoo.cfg: {line}',
   },
   view: {
-    configuration: { name: 'Configuration', show: 'Show configuration table' },
+    configuration: { name: 'Configuration' },
   },
   command: {
     asConfiguration: 'Show subtree as key/value table',

@@ -64,7 +64,7 @@ export const configurationMessages: TranslationOf<typeof en> = {
     setting: '如需查询监听者，请在 zoo.cfg 中添加：{line}',
   },
   view: {
-    configuration: { name: '配置', show: '显示配置表' },
+    configuration: { name: '配置' },
   },
   command: {
     asConfiguration: '将子树显示为键值表',

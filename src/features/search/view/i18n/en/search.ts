@@ -135,7 +135,7 @@ export const searchMessages = {
   space: spaceUsageTexts,
   view: {
     search: { name: 'Search', show: 'Search the tree' },
-    space: { name: 'Size analysis', show: 'Show size analysis' },
+    space: { name: 'Size analysis' },
   },
   command: {
     searchBelow: 'Find in subtree…',

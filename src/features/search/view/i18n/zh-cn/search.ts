@@ -132,7 +132,7 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   space: spaceUsageTexts,
   view: {
     search: { name: '搜索', show: '搜索节点树' },
-    space: { name: '空间分析', show: '显示空间分析' },
+    space: { name: '空间分析' },
   },
   command: {
     searchBelow: '在子树中搜索…',

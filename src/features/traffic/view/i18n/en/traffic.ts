@@ -1,7 +1,7 @@
 /** Messages for the Traffic tab. */
 
 export const trafficMessages = {
-  view: { traffic: { name: 'Traffic', show: 'Show write traffic' } },
+  view: { traffic: { name: 'Traffic' } },
   command: { openTraffic: 'Show traffic' },
   source: 'Source',
   sourceLabel: 'Source:',

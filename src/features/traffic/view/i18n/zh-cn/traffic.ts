@@ -4,7 +4,7 @@ import type { TranslationOf } from '#app/shared/view/i18n/message-types.ts';
 import type { trafficMessages as en } from '../en/traffic.ts';
 
 export const trafficMessages: TranslationOf<typeof en> = {
-  view: { traffic: { name: '流量', show: '显示写入流量' } },
+  view: { traffic: { name: '流量' } },
   command: { openTraffic: '显示流量' },
   source: '来源',
   sourceLabel: '来源：',
