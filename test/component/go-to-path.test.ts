@@ -2,8 +2,10 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { h } from 'vue';
-import type { ProfileDraft } from '#app/connections/contract/connections.ts';
+import { PROFILE_DEFAULTS, type ProfileDraft } from '#app/connections/contract/connections.ts';
+import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
 import * as viewer from '#app/shared/view/base/viewer.ts';
+import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import StatusBar from '#app/window/view/StatusBar.vue';
@@ -261,4 +263,37 @@ test('a recent znode is dropped once the list or the tree lacks it, unless it is
   await tree.expandTo('/kafka/brokers/ids/1');
   await focus();
   await waitFor(() => expect(listPaths()).toEqual(['/config/new']));
+});
+
+test('F1 lists the commands without a request', async () => {
+  const { connectionId } = await openField();
+  useWorkbenchStore().openNode(connectionId, STATE);
+  useWorkbenchStore().openNode(connectionId, '/config');
+  const calls = vi.spyOn(getBackend(), 'call');
+
+  useCommandsStore().run('showPalette');
+  await waitFor(() => expect(getSelected()).toContain('Go to path or run a command…'));
+  expect(document.activeElement).toMatchObject({ value: '>', selectionStart: 1 });
+  await fill(FIELD, '>state');
+  expect(calls).not.toHaveBeenCalled();
+});
+
+test('a saved connection is listed, and never takes Enter from the search', async () => {
+  const { harness, type } = await openField();
+  await harness.call('profiles.save', {
+    ...PROFILE_DEFAULTS,
+    id: null,
+    auth: [],
+    name: 'ledger',
+    connectString: 'zk:2181',
+  });
+  await useProfilesStore().load();
+
+  await type('ledger');
+  await waitForText(AGE_NOTE);
+  expect(listTexts('[role=option]')).toEqual([
+    expect.stringMatching(/^Search/),
+    expect.stringMatching(/^Connect to ledger/),
+  ]);
+  expect(getSelected()).toMatch(/^Search/);
 });

@@ -11,6 +11,7 @@ import {
   getValueEditor,
   readEditorText,
   retryUntilPasses,
+  runPaletteCommand,
   navigateToNode,
   waitUntilConnected,
   getZnodeDetailPane,
@@ -105,17 +106,20 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await closeDialog();
   });
 
-  test.each(['alt+f', 'alt+n', 'alt+v', 'alt+g', 'alt+v v'])('the menu at %s fits on a small screen', async (keys) => {
-    const steps = keys.split(' ');
-    let heights: number[] = [];
-    for (const [depth, key] of steps.entries()) {
-      await session.pressKeys(key);
-      await retryUntilPasses(async () => expect((heights = await listMenuHeights(session))).toHaveLength(depth + 1));
-    }
-    await session.screenshot(`menu-${steps.join('-')}`);
-    await pressKeysInNativeMenu(session, ...steps.map(() => 'Escape'));
-    expect(Math.max(...heights)).toBeLessThanOrEqual(MAX_MENU_HEIGHT);
-  });
+  test.each(['alt+f', 'alt+n', 'alt+n m', 'alt+v', 'alt+g', 'alt+v v'])(
+    'the menu at %s fits on a small screen',
+    async (keys) => {
+      const steps = keys.split(' ');
+      let heights: number[] = [];
+      for (const [depth, key] of steps.entries()) {
+        await session.pressKeys(key);
+        await retryUntilPasses(async () => expect((heights = await listMenuHeights(session))).toHaveLength(depth + 1));
+      }
+      await session.screenshot(`menu-${steps.join('-')}`);
+      await pressKeysInNativeMenu(session, ...steps.map(() => 'Escape'));
+      expect(Math.max(...heights)).toBeLessThanOrEqual(MAX_MENU_HEIGHT);
+    },
+  );
 
   test('every item of the Edit menu works in Monaco', async () => {
     await getValueEditor(page, PATH).focus();
@@ -170,6 +174,20 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await retryUntilPasses(async () => expect(await readZoom()).toBe(1));
     await session.pressKeys('ctrl+shift+e');
     await expectFocus(page.getByRole('tree'));
+  });
+
+  test('the command box zooms, and Ctrl+Tab returns to the last used tab', async () => {
+    const readZoom = (): Promise<number> => page.evaluate(() => devicePixelRatio);
+    await runPaletteCommand(page, 'Zoom in');
+    await retryUntilPasses(async () => expect(await readZoom()).toBeGreaterThan(1));
+    await runPaletteCommand(page, 'Reset zoom');
+    await retryUntilPasses(async () => expect(await readZoom()).toBe(1));
+
+    await navigateToNode(page, '/zookeeper');
+    for (const path of [PATH, '/zookeeper', PATH]) {
+      await session.pressKeys('ctrl+Tab');
+      await getZnodeDetailPane(page, path).waitFor();
+    }
   });
 
   test('a copy in another application replaces copied znodes, and Alt+1 focuses the value', async () => {

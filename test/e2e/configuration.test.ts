@@ -25,6 +25,7 @@ import {
   getStatusLine,
   getToast,
 } from './support/workbench.ts';
+import { openViewInWindow } from './support/window-reuse.ts';
 
 const VALUES = {
   'db/url': 'jdbc:mysql://db-1/shop',
@@ -179,10 +180,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the key/value table on the emb
     await configurationView(page).getByRole('heading', { name: '4 values differ from /staging' }).waitFor();
     await page.reload();
     await getTreeRow(page, '/shop').waitFor();
-    // The palette opens the tab `configuration`, which older saved layouts also contain.
-    await page.keyboard.press('F1');
-    await page.keyboard.insertText('Show configuration table');
-    await page.getByRole('option', { name: 'Show configuration table' }).click();
+    // Older saved layouts contain the tab `configuration`.
+    await openViewInWindow(page, 'configuration');
     await configurationView(page).getByRole('heading', { name: '5 values below /shop' }).waitFor();
     expect(await page.getByRole('tab', { name: 'Configuration' }).count()).toBe(0);
     expect(opened.complaints).toEqual([]);

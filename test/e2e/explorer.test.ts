@@ -14,6 +14,7 @@ import {
   getZnodeDetailPane,
   navigateToNode,
   retryUntilPasses,
+  revealMenuItem,
 } from './support/workbench.ts';
 
 /** What remains of 1366x768 without the taskbar and the window's frame. */
@@ -87,7 +88,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the explo
     expect(await findAxeViolations(page)).toEqual([]);
     await captureScreenshotVariants(app, page, 'explorer-scrolled');
     await sticky.getByText('parts').click({ button: 'right' });
-    await page.getByRole('menuitem', { name: 'Open in new tab' }).click();
+    await (await revealMenuItem(page, 'Open in new tab')).click();
     await getZnodeDetailPane(page, `${REPLICA}/parts`).waitFor();
   });
 

@@ -180,16 +180,16 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
       await page.getByRole('listbox', { name: 'Go to path' }).waitFor();
       await checkAccessibility('go-to-path');
       await page.keyboard.press('Escape');
-      for (const [keys, dialogName] of [
-        ['F1', 'palette'],
-        ['Control+Alt+n', 'connection'],
+      for (const [keys, dialogName, role] of [
+        ['F1', 'palette', 'listbox'],
+        ['Control+Alt+n', 'connection', 'dialog'],
       ] as const) {
         await page.keyboard.press(keys);
-        await page.getByRole('dialog').waitFor();
+        await page.getByRole(role).waitFor();
         await checkAccessibility(dialogName);
         await captureScreenshot(page, `${theme}-${dialogName}`);
         await page.keyboard.press('Escape');
-        await page.getByRole('dialog').waitFor({ state: 'detached' });
+        await page.getByRole(role).waitFor({ state: 'detached' });
       }
       await page.getByRole('button', { name: 'Start page' }).click();
       await page.getByRole('button', { name: 'Start local server' }).first().waitFor();

@@ -68,7 +68,7 @@ const VIEWS: Readonly<Record<string, readonly [command: string, loaded: string |
   locks: [text.coordination.view.locks.show, /^\/healthy/],
   services: [text.coordination.view.services.show, /^orders/],
   configuration: [text.configuration.command.asConfiguration, /values below /, '/apps/billing'],
-  space: [text.search.view.space.show, /^[\d,]+ znodes under/],
+  space: [text.search.command.spaceBelow, /^[\d,]+ znodes under/, '/'],
   search: [text.search.view.search.show, text.search.examplesTitle],
   products: [text.lenses.view.products.show, text.lenses.own],
   watches: [text.view.watches.show, text.watches.none],

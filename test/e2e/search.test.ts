@@ -12,16 +12,17 @@ import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
-  getPathField,
-  getViewSummary,
-  retryUntilPasses,
-  expandTreeRow,
-  waitUntilConnected,
-  getZnodeDetailPane,
-  getTreeRow,
   clickTreeRowMenuItem,
+  expandTreeRow,
+  getPathField,
   getToast,
+  getTreeRow,
+  getViewSummary,
+  getZnodeDetailPane,
+  navigateToNode,
+  retryUntilPasses,
   revealDeleteMatches,
+  waitUntilConnected,
 } from './support/workbench.ts';
 
 const CREATE_TREE_SCRIPT = `
@@ -221,6 +222,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
       .click();
     await getZnodeDetailPane(page, PATHS[0]!).waitFor();
 
+    await navigateToNode(page, '/');
     await page.keyboard.press('ControlOrMeta+Shift+P');
     await page.keyboard.insertText('Size analysis');
     await page.keyboard.press('Enter');

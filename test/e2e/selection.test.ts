@@ -99,7 +99,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     await suite.other.set('/jobs/done/3', 'running again');
     await page.keyboard.press('ControlOrMeta+Shift+P');
     await page.keyboard.insertText('Delete');
-    await dialog
+    await page
       .getByRole('option', { name: /^Delete/ })
       .first()
       .click();

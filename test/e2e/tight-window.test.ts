@@ -21,6 +21,7 @@ import {
   waitUntilConnected,
 } from './support/workbench.ts';
 import { HarmMonitor, TEST_TREE } from './tight/harm-monitor.ts';
+import { openViewInWindow } from './support/window-reuse.ts';
 
 const BURST_BYTES = 2e6;
 const BYTES_PER_MINUTE = 5e6;
@@ -90,7 +91,7 @@ describeWithPrerequisites(['java', 'jcmd', 'zookeeper', 'chromium'], 'a window o
   const views = listConnectionViews(undefined).filter(({ name }) => !UNAVAILABLE_VIEWS.includes(name));
   test.each(views)('opening the view $name keeps to the budget', async ({ name, title, commandTitle }) => {
     await checkBudget(name, async () => {
-      await runPaletteCommand(page, translate(commandTitle));
+      await (commandTitle ? runPaletteCommand(page, translate(commandTitle)) : openViewInWindow(page, name));
       // Configuration opens the Key/value table of /config.
       await page
         .getByRole('tab', { name: name === 'configuration' ? /^config\b/ : translate(title), selected: true })

@@ -43,17 +43,17 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
   test('the palette finds a command by keywords, shows its shortcut and runs it', async () => {
     const { page } = opened;
     await page.keyboard.press('Control+Shift+P');
-    const palette = page.getByRole('dialog', { name: 'Commands' });
+    const palette = page.getByRole('navigation', { name: 'Path' });
     await palette.getByRole('option', { name: 'Go to path or run a command… Ctrl+K' }).waitFor();
-    await palette.getByRole('combobox').fill('rmr');
+    await palette.getByRole('combobox').fill('>rmr');
     await palette.getByRole('option', { name: 'Delete…' }).waitFor();
-    await palette.getByRole('combobox').fill('dark theme');
+    await palette.getByRole('combobox').fill('>dark theme');
     await retryUntilPasses(async () =>
       expect(await palette.getByRole('option').allTextContents()).toEqual(['Theme: dark']),
     );
     await palette.getByRole('combobox').press('Enter');
-    await palette.waitFor({ state: 'detached' });
-    expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe('dark');
+    await palette.getByRole('listbox').waitFor({ state: 'detached' });
+    await page.locator('html[data-theme=dark]').waitFor();
     await captureScreenshot(page, 'shell-dark');
   });
 
@@ -70,7 +70,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await retryUntilPasses(async () => expect(await focused()).toBe(before));
     await page.keyboard.press('F10');
     await page.getByRole('menuitem', { name: 'View', exact: true }).press('ArrowRight');
-    await page.getByRole('menuitem', { name: 'Command palette F1' }).waitFor();
+    await page.getByRole('menuitem', { name: 'Show all commands F1' }).waitFor();
     await page.getByRole('menuitem', { name: 'Theme', exact: true }).press('ArrowRight');
     await captureScreenshot(page, 'shell-submenu');
     await page.getByRole('menuitemcheckbox', { name: 'Theme: dark', checked: true }).waitFor();
@@ -155,10 +155,10 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
       await cdpSession.send('Input.insertText', { text: '配' });
     };
     await page.keyboard.press('F1');
-    const palette = page.getByRole('dialog', { name: 'Commands' }).getByRole('combobox');
+    const palette = page.getByRole('navigation', { name: 'Path' }).getByRole('combobox');
     await palette.and(page.locator(':focus')).waitFor();
     await pressDuringComposition('Enter');
-    expect(await palette.inputValue()).toBe('配');
+    expect(await palette.inputValue()).toBe('>配');
     await palette.press('Escape');
 
     await clickTreeRowMenuItem(page, '/', 'New child');

@@ -134,6 +134,8 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
       .getByRole('tablist', { name: 'Open tabs' })
       .getByRole('tab', { name: 'alpha', selected: true })
       .waitFor();
+    await page.locator('.node-view :focus').waitFor({ state: 'attached' });
+    await page.keyboard.press('ControlOrMeta+Shift+e');
     await page.keyboard.press('Shift+F10');
     await page.getByRole('menuitem', { name: 'New child…' }).waitFor();
     await page.keyboard.press('Escape');

@@ -19,6 +19,7 @@ import {
   selectDropdownOption,
   selectNodeTab,
 } from './support/workbench.ts';
+import { openViewInWindow } from './support/window-reuse.ts';
 
 const PASSWORD = 'hunter2';
 const ADDRESS = '192.0.2.14:20880';
@@ -130,7 +131,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'znode nam
       if (name === 'Sessions') await getView(name).getByRole('button', { name: /^0x/ }).first().click();
       await checkView(name, getView(name));
     }
-    await runPaletteCommand(page, 'Size analysis');
+    await openViewInWindow(page, 'space');
     await page.getByRole('button', { name: 'Scan all znodes' }).click();
     await page.locator('.which').getByText('Largest znodes').click();
     await checkView('size', getView('Size analysis'));

@@ -203,7 +203,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the znode
     await pane.getByRole('rowheader', { name: 'cZxid' }).waitFor();
     await toolbar.getByRole('button', { name: 'More znode actions' }).click();
     const items = await page.getByRole('menuitem').allInnerTexts();
-    expect([items[0], items.at(-1)]).toEqual([expect.stringMatching(/^Watch/), expect.stringMatching(/^Delete/)]);
+    expect([items[0], items.at(-1)]).toEqual(['New child…', 'More']);
+    expect(items).toEqual(expect.arrayContaining(['Watch', 'Take snapshot']));
     await captureScreenshotVariants(app, page, 'znode-split-unfolded');
   });
 

@@ -16,6 +16,7 @@ import {
   openDialog,
   openNode,
   openTab,
+  openView,
   pressKey,
   runCommand,
   selectRadio,
@@ -241,7 +242,7 @@ export const HISTORY_SCREENS: Screens = {
     clickButton('Show changes'),
     waitForVisibleText('mine'),
   ],
-  compare: [runCommand('Compare subtrees')],
+  compare: [openView('compare')],
   allConnections: [runCommand('Show start page'), clickButton('Activity'), clickFirstRow],
 };
 

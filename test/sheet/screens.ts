@@ -23,6 +23,7 @@ import {
   openDialog,
   openNode,
   openTab,
+  openView,
   pressKey,
   runCommand,
   selectRadio,
@@ -109,11 +110,8 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     locks: [runCommand(englishMessages.coordination.view.locks.show), clickFirstRow],
     services: [runCommand(englishMessages.coordination.view.services.show), clickFirstRow],
     register: [clickButton(englishMessages.coordination.services.register.open)],
-    configuration: [runCommand(englishMessages.configuration.view.configuration.show), clickFirstRow],
-    space: [
-      runCommand(englishMessages.search.view.space.show),
-      waitForVisibleText(englishMessages.search.space.tables.subtrees),
-    ],
+    configuration: [openView('configuration'), clickFirstRow],
+    space: [openView('space'), waitForVisibleText(englishMessages.search.space.tables.subtrees)],
     products: [runCommand(englishMessages.lenses.view.products.show), waitForVisibleText(englishMessages.lenses.own)],
     product: [
       ({ page }) => page.getByRole('table').getByRole('button', { name: 'Kafka' }).click(),
@@ -240,7 +238,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
       waitForVisibleText(englishMessages.dataDir.health.starts),
     ],
     changes: [runCommand(englishMessages.dataDir.view.changes.show), clickFirstRow],
-    traffic: [runCommand(traffic.view.traffic.show), waitForVisibleText(traffic.paths.title)],
+    traffic: [runCommand(traffic.command.openTraffic), waitForVisibleText(traffic.paths.title)],
     life: [openNode(SAMPLE_NODE_PATH), openTab('Znode history')],
   },
   bare: {
@@ -266,8 +264,8 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
       runCommand(englishMessages.coordination.view.services.show),
       waitForVisibleText(englishMessages.coordination.services.title.none),
     ],
-    configuration: [runCommand(englishMessages.configuration.view.configuration.show)],
-    space: [runCommand(englishMessages.search.view.space.show)],
+    configuration: [openView('configuration')],
+    space: [openView('space')],
     lost: [
       ({ bare }) => bare.servers[0]!.kill(),
       runCommand(view.overview.show),

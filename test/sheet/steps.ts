@@ -2,6 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { navigateToNode, selectNodeTab } from '../e2e/support/workbench.ts';
+import { openViewInWindow } from '../e2e/support/window-reuse.ts';
 
 export type Step = (context: { readonly page: Page }) => Promise<unknown>;
 
@@ -12,6 +13,10 @@ export const runCommand =
     await page.keyboard.insertText(name);
     await page.getByRole('option', { name }).first().click();
   };
+export const openView =
+  (name: string): Step =>
+  ({ page }) =>
+    openViewInWindow(page, name);
 export const clickButton =
   (name: string | RegExp): Step =>
   ({ page }) =>

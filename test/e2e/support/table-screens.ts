@@ -104,7 +104,7 @@ export const TABLE_SCREENS = {
     steps: [({ page }) => page.getByRole('navigation').getByRole('button', { name: 'Backups' }).click(), waitForRow],
   },
   activity: withDetails(runCommand(text.view.activity.show)),
-  space: { steps: [runCommand(text.search.view.space.show), showTable('largestSubtrees'), showTable('quotas')] },
+  space: { steps: [step.openView('space'), showTable('largestSubtrees'), showTable('quotas')] },
   applications: { steps: [runCommand(text.lenses.view.products.show), waitForRow] },
   dubbo: withDetails(...openProduct('Dubbo')),
   kafka: withDetails(...openProduct('Kafka')),

@@ -54,3 +54,15 @@ export async function openTabInWindow(page: Page, connectionId: string, tab: str
   const action = tab.startsWith('/') ? 'openNode' : 'openView';
   await page.evaluate(`${STORES}.get('workbench').${action}(...${JSON.stringify([connectionId, tab])})`);
 }
+
+/** Shows a view of the focused connection. The command of some views would first choose a znode for them. */
+export async function openViewInWindow(page: Page, name: string): Promise<void> {
+  await page.evaluate(`{
+    const workbench = ${STORES}.get('workbench');
+    workbench.openView(workbench.shownId, ${JSON.stringify(name)});
+  }`);
+}
+
+/** Returns the IDs of the commands that the title bar's field can run now. */
+export const listAvailableCommands = (page: Page): Promise<string[]> =>
+  page.evaluate(`[...${STORES}.get('commands').available]`);

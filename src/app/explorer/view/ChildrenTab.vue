@@ -20,6 +20,7 @@ import {
 } from './stores/children-table.ts';
 import { isMac } from '../../shared/view/stores/commands.ts';
 import { useTreeStore } from '../../tree/view/stores/tree.ts';
+import { keepEditorFocus } from '../../workbench/view/editor-focus.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
@@ -166,8 +167,10 @@ function onCommand(event: KeyboardEvent): boolean {
 }
 
 function onKey(event: KeyboardEvent): void {
-  if (event.key === 'Enter') open(activeName.value, true);
-  else if (!selection.handleKey(event) && !onCommand(event)) return;
+  if (event.key === 'Enter') {
+    open(activeName.value, true);
+    keepEditorFocus();
+  } else if (!selection.handleKey(event) && !onCommand(event)) return;
   event.preventDefault();
   event.stopPropagation();
 }

@@ -86,6 +86,10 @@ const sizeTitle = computed(() =>
 }
 
 /* The controls, a syntax error and the secrets' button need the room more. */
+.status:has(.problem) .spare {
+  display: none;
+}
+
 @container data-footer (width < 480px) {
   .spare {
     display: none;

@@ -290,7 +290,7 @@ useCommandHandler(
   }
 }
 
-@container znode (width < 500px) {
+@container znode (width < 470px) {
   .end:has(.tools:not(:empty)) {
     flex-basis: 100%;
     justify-content: flex-end;

@@ -78,13 +78,13 @@ export const containsWords = (text: string, query: string): boolean =>
   splitQuery(query).every((term) => text.toLowerCase().includes(term));
 
 /**
- * Returns whether a text that may also be a znode's name means the command. The title of a control's command has words
- * such as "YAML" and "table", which are common in names, so only its start counts.
+ * Returns whether a text that may also be a znode's name means the command. The titles of the controls' commands and of
+ * Copy data have words such as "YAML", "table" and "data", which are common in names, so only their start counts.
  */
 export function isNamedBy(entry: PaletteEntry, text: string): boolean {
   if (matchesPhrase(entry, text)) return true;
-  const isControl = entry.command in CONTROL_COMMANDS;
-  return isControl
+  const needsStart = entry.command in CONTROL_COMMANDS || entry.command === 'copyData';
+  return needsStart
     ? entry.title.toLowerCase().startsWith(splitQuery(text).join(' '))
     : containsWords(entry.title, text);
 }

@@ -8,9 +8,10 @@ import {
   isCommandAvailableOffline,
   getMenuGroups,
 } from '#app/shared/view/base/commands.ts';
+import { CONTROL_COMMANDS } from '#app/shared/view/base/control-commands.ts';
 import { listKeyBindings } from '#app/shared/view/base/key-bindings.ts';
 import { closeTab, isNonZnodeTabPath, EMPTY_TAB_SET, openTab } from '#app/workbench/view/tab-set.ts';
-import { listConnectionViews } from '#app/shared/view/base/views.ts';
+import { listConnectionViews, listViewsWithCommand } from '#app/shared/view/base/views.ts';
 import { getCommandLabelKey } from '#app/shared/view/i18n/command-name.ts';
 import { findTemplate } from '#app/shared/view/i18n/messages.ts';
 import './load-features.ts';
@@ -20,11 +21,11 @@ describe('commands', () => {
     expect(getMenuGroups('file')[0]).toBe(getMenuGroups('file')[0]);
   });
 
-  test('each appear in exactly one menu, except for the command that opens the menu', () => {
+  test('each appear in exactly one menu, except for those of other controls', () => {
     const inMenus = (['file', 'node', 'view', 'go', 'help'] as const).flatMap((menu) => getMenuGroups(menu).flat());
     expect(inMenus.toSorted()).toEqual(
       listCommandIds()
-        .filter((id) => id !== 'showMenu')
+        .filter((id) => id !== 'showMenu' && !(id in CONTROL_COMMANDS))
         .toSorted(),
     );
   });
@@ -40,11 +41,11 @@ describe('commands', () => {
     ]);
     expect(getMenuGroups('node').map((group) => group.join(' '))).toEqual([
       'refreshBranch readNewest searchBelow spaceBelow',
-      'createChild renameNode watchNode deleteNode',
+      'createChild renameNode watchNode unwatchNode deleteNode',
       'cutNodes copyNodes pasteNodes duplicateNodes undoLastWrite',
       'changesSince snapshotNode restoreSnapshot showSnapshots keepHistory exportNode importNode copyNode moveNode compareNode reportAccess setAclBelow editQuota asConfiguration subtreeHistory',
-      'copyPath copyName',
-      'collapseAll',
+      'copyPath copyName copyData copyLink',
+      'openInNewTab openBeside toggleFavourite removeRoot',
     ]);
   });
 
@@ -91,7 +92,7 @@ describe('views', () => {
       ...listKeyBindings().flatMap(({ keys }) => keys),
       ...listConnectionViews(undefined).flatMap(({ keys }) => keys ?? []),
     ];
-    const views = listConnectionViews(undefined);
+    const views = listViewsWithCommand();
     for (const { command, keys = [] } of views) {
       expect(findTemplate('en', getCommandLabelKey(command))).toBeDefined();
       for (const key of keys) expect(allKeys.filter((other) => other === key)).toEqual([key]);

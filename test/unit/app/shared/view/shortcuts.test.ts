@@ -64,7 +64,7 @@ describe('macOS', () => {
 
   test('the replacements run their commands', () => {
     expect(findCommand('[', 'BracketLeft', { metaKey: true }, true)).toBe('back');
-    expect(findCommand('Tab', 'Tab', { ctrlKey: true, shiftKey: true }, true)).toBe('previousTab');
+    expect(findCommand('Tab', 'Tab', { ctrlKey: true, shiftKey: true }, true)).toBe('leastUsedTab');
     expect(findCommand('i', 'KeyI', { metaKey: true }, true)).toBe('createChild');
     expect(findCommand('∑', 'KeyW', { altKey: true }, true)).toBeNull();
   });
@@ -73,7 +73,7 @@ describe('macOS', () => {
     const shown = ['refresh', 'deleteNode', 'closeConnection'].map((id) =>
       formatShortcut(getPrimaryShortcut(id, true) ?? '', true),
     );
-    expect(shown).toEqual(['⌘R', '⌘⌫', '⌃⇧W']);
+    expect(shown).toEqual(['⌘R', '⌘⌫', '⇧⌘W']);
   });
 });
 
@@ -81,6 +81,11 @@ describe('Windows and Linux', () => {
   test.each([
     ['showPalette', 'Mod+Shift+P', 'F1'],
     ['nextTab', 'Mod+PageDown', 'Alt+PageDown'],
+    ['lastUsedTab', 'Mod+Tab', 'Alt+Q'],
+    ['newConnection', 'Mod+N', 'Mod+Alt+N'],
+    ['closeTab', 'Mod+W', 'Alt+W'],
+    ['reopenTab', 'Mod+Shift+T', 'Alt+T'],
+    ['closeConnection', 'Mod+Shift+W', 'Mod+Shift+Alt+W'],
   ])('menus show %s with %s in the desktop app, and with %s in a browser', (id, ...shown) => {
     expect([false, true].map((inBrowser) => getPrimaryShortcut(id, false, inBrowser))).toEqual(shown);
   });

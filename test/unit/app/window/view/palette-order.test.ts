@@ -5,7 +5,8 @@ import { listCommandIds } from '#app/shared/view/base/commands.ts';
 import {
   isDestructiveCommand,
   filterPaletteEntries,
-  getInitialPaletteIndex,
+  isNamedBy,
+  isSafeDefault,
   sortPaletteEntries,
 } from '#app/window/view/palette-order.ts';
 import { listPaletteEntries } from '#app/window/view/palette-entries.ts';
@@ -38,7 +39,7 @@ test.each(['en', 'zh-CN'] as const)(
         language,
         typed,
       );
-      const selected = found[getInitialPaletteIndex(found)];
+      const selected = isSafeDefault(found[0]) ? found[0] : undefined;
       expect([typed, selected !== undefined && isDestructiveCommand(selected.command)]).toEqual([typed, false]);
     }
   },
@@ -97,6 +98,13 @@ describe('searching the palette', () => {
     ['reconfig', 'showCluster'],
     ['quota', 'editQuota'],
     ['backu', 'exportNode'],
+    ['read-only', 'allowWrites'],
+    ['format', 'formatData'],
+    ['format', 'showAs.yaml'],
+    ['secrets', 'toggleSecrets'],
+    ['copy value', 'copyData'],
+    ['close all', 'closeAllTabs'],
+    ['zoom', 'zoomIn'],
     ['备份', 'exportNode'],
     ['备份数据', 'exportNode'],
     ['回滚', 'showActivity'],
@@ -118,9 +126,28 @@ describe('searching the palette', () => {
     expect(found.map(({ command }) => command)).toEqual(['c', 'b', 'a']);
   });
 
+  test.each([
+    ['size analysis', 'spaceBelow'],
+    ['tcpdump', 'showTraffic'],
+    ['compare subtree', 'compareNode'],
+    ['configuration table', 'asConfiguration'],
+  ])('"%s" finds one command, and no twin', (query, expected) => {
+    expect(search(query).map(({ command }) => command)).toEqual([expected]);
+  });
+
+  test('a keyword of several words names a command, and a word inside the title of a control does not', () => {
+    const history = { command: 'history', title: 'History', keywords: ['changes since'] };
+    const yaml = { command: 'showAs.yaml', title: 'Show data as YAML' };
+
+    expect(filterPaletteEntries([history, yaml], 'since')).toEqual([history]);
+    expect(['changes si', 'changes'].map((text) => isNamedBy(history, text))).toEqual([true, false]);
+    expect(['show data as y', 'yaml'].map((text) => isNamedBy(yaml, text))).toEqual([true, false]);
+    expect(isNamedBy({ command: 'copyData', title: 'Copy data' }, 'data')).toBe(false);
+  });
+
   test('Enter does not run a keyword match in place of a destructive command whose title was typed', () => {
     const found = search('delete');
-    expect([found[0]?.command, getInitialPaletteIndex(found)]).toEqual(['deleteNode', -1]);
+    expect([found[0]?.command, isSafeDefault(found[0])]).toEqual(['deleteNode', false]);
   });
 
   test.each([
@@ -143,6 +170,6 @@ describe('searching the palette', () => {
       'exportNode',
       'keepHistory',
     ]);
-    expect(getInitialPaletteIndex(search('backup', []))).toBe(-1);
+    expect(isSafeDefault(search('backup', [])[0])).toBe(false);
   });
 });

@@ -58,7 +58,9 @@ const slots = defineSlots<
   Record<string, (props: { row: Row; at: number }) => unknown> & Record<'notice' | `head-${string}`, () => unknown>
 >();
 const { t } = useText();
-const list = useTemplateRef<Record<'scrollTo' | 'shift' | 'reveal', (value: number) => void>>('list');
+const list = useTemplateRef<Record<'scrollTo' | 'shift' | 'reveal', (value: number) => void> & { focus: () => void }>(
+  'list',
+);
 
 const rowPx = computed(() => VIRTUAL_ROW_PX[dense ? 'dense' : 'normal']);
 const frameColumns = computed(() =>
