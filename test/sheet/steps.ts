@@ -2,6 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { navigateToNode, selectNodeTab } from '../e2e/support/workbench.ts';
+import { openViewInWindow } from '../e2e/support/window-reuse.ts';
 
 export type Step = (context: { readonly page: Page }) => Promise<unknown>;
 
@@ -9,9 +10,13 @@ export const runCommand =
   (name: string): Step =>
   async ({ page }) => {
     await page.keyboard.press('F1');
-    await page.getByRole('dialog').getByRole('combobox').fill(name);
+    await page.keyboard.insertText(name);
     await page.getByRole('option', { name }).first().click();
   };
+export const openView =
+  (name: string): Step =>
+  ({ page }) =>
+    openViewInWindow(page, name);
 export const clickButton =
   (name: string | RegExp): Step =>
   ({ page }) =>
