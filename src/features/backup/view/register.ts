@@ -58,7 +58,7 @@ backupViewOpeners.add((connectionId) => useWorkbenchStore().openView(connectionI
 pointProviders.add({
   getRevision() {
     const { setupRevision, tasks } = useBackupStore();
-    return `${setupRevision} ${tasks.map(({ isRunning }) => isRunning).join()}`;
+    return `${setupRevision} ${tasks.map(({ isRunning, copiedBytes }) => [isRunning, copiedBytes === null]).join()}`;
   },
 });
 unlockBackupSlot.add(defineAsyncComponent(() => import('./UnlockArchiveButton.vue')));

@@ -1,6 +1,6 @@
 /** Keeps the points of the time strip current while it is on screen. */
 
-import { watchThrottled } from '@vueuse/core';
+import { useIntervalFn, watchThrottled } from '@vueuse/core';
 import { ref, watch } from 'vue';
 import { useActivityListStore } from '#app/activity/view/stores/activity-list.ts';
 import { useOtherProcesses } from '#app/activity/view/use-other-processes.ts';
@@ -13,6 +13,8 @@ import { runWhileOnScreen, useIsOnScreen } from '#app/shared/view/components/bas
 import type { ZnodeTab } from '../znode-tab.ts';
 
 const RELOAD_THROTTLE_MS = 500;
+/** A running backup, and a command in another process, add points without an event. */
+const POLL_INTERVAL_MS = 10_000;
 
 export function usePoints(tab: ZnodeTab) {
   const state = useHistoryPoints(tab.connectionId, tab.path);
@@ -23,6 +25,9 @@ export function usePoints(tab: ZnodeTab) {
   const isOnScreen = useIsOnScreen();
   useOtherProcesses();
   runWhileOnScreen(state.reload, state.cancel);
+
+  const polls = useIntervalFn(() => state.isLoading.value || document.hidden || state.reload(), POLL_INTERVAL_MS, { immediate: false });
+  runWhileOnScreen(polls.resume, polls.pause);
 
   const sourceChanges = ref<number>(0);
   onSourcesChanged(() => sourceChanges.value++);

@@ -25,6 +25,7 @@ export function useHistoryPoints(connectionId: string, path: string) {
     notes: computed(() => requests.flatMap(({ result }) => result.value?.notes ?? [])),
     isComplete: computed(() => requests.every(({ result }) => result.value !== null)),
     failure: computed(() => requests.find(({ failure }) => failure.value !== null)?.failure.value ?? null),
+    isLoading: computed(() => requests.some(({ busy }) => busy.value)),
     reload,
     cancel: (): void => requests.forEach(({ cancel }) => cancel()),
     clear: (): void => requests.forEach(({ clear }) => clear()),

@@ -32,7 +32,7 @@ export const timelineMessages: TranslationOf<typeof enTimeline> = {
     browse: '浏览',
     save: '另存为文件…',
     openLocally: '在本地集群中打开',
-    showOperation: '在活动中查看你的变更',
+    showOperation: '在操作记录中查看你的变更',
     failed: '无法打开此时间点',
   },
   source: {
