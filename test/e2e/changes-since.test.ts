@@ -9,12 +9,13 @@ import type { Evidence } from '#app/history/contract/evidence.ts';
 import type { BackendApiClient } from '#app/shared/view/api/api-client.ts';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
 import { formatHexId } from '#core/model/zxid.ts';
+import { startApacheStandalone } from '../support/apache.ts';
 import { pickFreePort } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { parsePrintedUrl, spawnCli } from './cli-process.ts';
 import { findAxeViolations } from './support/accessibility.ts';
-import { getDifferenceRow, toggleReviewRow } from './support/activity.ts';
+import { getDifferenceRow, getJobTab, toggleReviewRow } from './support/activity.ts';
 import { startWebApp } from './support/app.ts';
 import { captureScreenshot, captureScreenshotVariants, openAppPage } from './support/browser.ts';
 import {
@@ -278,6 +279,42 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await runPointAction(page, 'Forget this source');
     await getSubtreeChanges(page).getByText('See what has changed').waitFor();
     expect(await getTimeStrip(page).getByText('nightly').count()).toBe(0);
+  });
+
+  test('Add a source asks once about an unproven file, and sends one of another ensemble to Compare', async () => {
+    await using otherEnsemble = await startApacheStandalone({ config: { forceSync: 'no' } });
+    await createConfig('/sourced');
+    const folder = createTemporaryDirectory();
+    const [unproven, foreign] = [join(folder, 'tree'), join(folder, 'foreign.jsonl')];
+    const run = (...args: string[]) => spawnCli(folder, args).ended;
+    await run('export', suite.server.connectString, '/sourced', '-o', unproven, '--format', 'dir');
+    await run('import', unproven, otherEnsemble.connectString, '/sourced');
+    await run('export', otherEnsemble.connectString, '/sourced', '-o', foreign);
+    await suite.other.set('/sourced/flag', 'off');
+    const { page, app } = await suite.open();
+    const dialog = page.getByRole('dialog', { name: 'Add a source' });
+    async function add(file: string): Promise<void> {
+      await dialog.getByLabel('File on this machine').fill(file);
+      await dialog.getByRole('button', { name: 'Add source' }).click();
+    }
+
+    await openHistory(page, '/sourced');
+    await page.getByRole('button', { name: 'Add a source…' }).click();
+    await add(join(folder, 'missing.jsonl'));
+    await dialog.getByText('Could not add the source').waitFor();
+    await captureScreenshot(page, 'changes-source-failed');
+    await add(unproven);
+    await dialog.getByText('Nothing in this file proves').waitFor();
+    await captureScreenshotVariants(app, page, 'changes-source-unproven');
+    await dialog.getByRole('button', { name: 'It is from this ensemble' }).click();
+    await getDifferenceRow(page, 'flag').waitFor();
+
+    await page.getByRole('button', { name: 'Add a source…' }).click();
+    await add(foreign);
+    await dialog.getByText('This file is from another ensemble').waitFor();
+    expect(await getTimeStrip(page).getByText('foreign').count()).toBe(0);
+    await dialog.getByRole('button', { name: 'Open in Compare' }).click();
+    await getJobTab(page, 'Compare').getByText('1 difference', { exact: true }).waitFor();
   });
 
   test('History opens without a request, keeps its ticks, and restores a deleted root', async () => {
