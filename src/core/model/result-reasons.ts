@@ -51,6 +51,7 @@ export const ENGLISH_RESULT_REASONS = {
   equalsSign: 'the zkui format does not support paths that contain “=”',
   notText: 'binary data',
   lineEnds: 'the zkui format would change the line endings',
+  placeholder: 'the redacted export does not have its real value',
   redactedValue: 'the data equals the placeholder that zkui uses for hidden values',
   noName: 'the zkui format cannot store the root znode',
   rootData: 'the root of the export has no key for its data',

@@ -61,6 +61,7 @@ const RULES = {
   equalsSign: {},
   lineEnds: {},
   redactedValue: {},
+  placeholder: {},
 } as const satisfies Record<string, SkipRule>;
 
 export type SkipReason = keyof typeof RULES;

@@ -3,6 +3,7 @@
  * and results. The caller provides the sessions, files and logs. The caller is the app's transfer service or the CLI.
  */
 
+import type { PastDetails } from '../model/past-facts.ts';
 import type { Stat } from '../model/stat.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Acl } from '../model/acl.ts';
@@ -50,6 +51,11 @@ export interface ExportFileSubtreeRef {
   readonly input: ExportInput;
   /** The path of the subtree, relative to the root of the export. Empty for the whole export. */
   readonly below: string;
+  /**
+   * Set if the file is an earlier state of the job's other side. Even a redacted export can then be compared and
+   * restored, apart from the values for which this returns true.
+   */
+  readonly mayLackSecrets?: ((data: Uint8Array | null) => boolean) | undefined;
 }
 
 export type SubtreeRef = LiveSubtreeRef | ExportFileSubtreeRef;
@@ -236,9 +242,16 @@ export type JobSpec =
       readonly compareValues?: ValueComparer | undefined;
       /** Whether each difference has its `versions`. */
       readonly listsVersions?: true | undefined;
-      /** Whether `a` is an earlier state of `b`. Each difference then has its `stats`, which also judge hidden ACLs. */
-      readonly listsStats?: boolean | undefined;
+      /** Set if `a` is an earlier state of `b`. Each difference then has its `stats`, which also judge hidden ACLs. */
+      readonly past?: PastComparisonOptions | undefined;
     };
+
+export interface PastComparisonOptions {
+  /** The live stats show what was written since this time, which may be later than the earlier state. */
+  readonly sinceMs: number;
+  /** Whether a znode that the earlier state lacks may have existed then. */
+  readonly isPartial: boolean;
+}
 
 export interface JobOptions extends ExclusionOptions {
   /** If true, nothing is written to any ensemble or file. The reported items show what would happen. */
@@ -297,7 +310,7 @@ export type TransferZnodeAction = (typeof JOB_NODE_ACTIONS)[number];
  */
 export type TransferZnodeActionReason = string;
 
-export interface JobNodeResult extends ValueDetails {
+export interface JobNodeResult extends ValueDetails, PastDetails {
   /** The path relative to the job's root. */
   readonly path: string;
   readonly action: TransferZnodeAction;

@@ -63,6 +63,8 @@ export interface JobSessionProvider {
   readonly lacksTransactions?: boolean | undefined;
   /** For a tree from an incomplete backup, how many children it may lack below each absolute path. */
   readonly omittedChildren?: ReadonlyMap<string, number> | undefined;
+  /** For a tree from any backup by export, how many further children, all ephemeral, it lacks below each path. */
+  readonly omittedEphemerals?: ReadonlyMap<string, number> | undefined;
 }
 
 /** How long a transfer waits for an unreachable ensemble before it gives up. */

@@ -54,6 +54,8 @@ export interface SubtreeReadOptions extends Pick<
   readonly includesCreated?: boolean;
   /** If true, the subtree's root must exist and be readable. If 'unread', the root must exist but may be unreadable. */
   readonly needsRoot: boolean | 'unread';
+  /** Whether the other side is read even where an export has excluded znodes. */
+  readonly ignoresFileExclusions?: boolean;
   /** Znodes modified after this zxid are marked as changed. The default is the current last zxid. */
   readonly since?: bigint | null;
   /** The result of `getSyncedZxid`, if the caller has just sent a sync. */
@@ -171,7 +173,7 @@ async function openFile(
   const { kinds, acls, changes, lacksUnreadable, excluded, mayBeOutdated, root } = checked.metadata;
   if (mayBeOutdated) run.report.warnOnce('readOnlyServer', root ?? '/');
   const toPathInFile = (relative: string): string => [subtree.below, relative].filter(Boolean).join('/');
-  if (excluded !== undefined) {
+  if (excluded !== undefined && options.ignoresFileExclusions !== true) {
     // What the export excluded is unknown rather than missing, so the other side of the job skips it too.
     const wasExcluded = createExclusionMatcher(excluded);
     run.exclusions.add((path) => wasExcluded(toPathInFile(toSourcePath(options.mappings, path))));

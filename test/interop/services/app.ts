@@ -85,6 +85,7 @@ export function startInteropApp(
   openRoute?: TestBackendPorts['openRoute'],
   monitoring?: TestBackendPorts['monitoring'],
   dataDisk?: TestBackendPorts['dataDisk'],
+  features: Pick<TestBackendPorts, 'backup' | 'snapshotFolder'> = {},
 ): InteropTestApp {
   const stores: Record<string, DocumentStore> = {};
   const ports: TestBackendPorts = {
@@ -107,6 +108,7 @@ export function startInteropApp(
     logger: silentLogger,
     transfer,
     sessionsFolder: createInMemoryTransferStorage().sessions,
+    ...features,
     ...(dataDisk && { dataDisk }),
     ...(monitoring && { monitoring }),
     runFilter: createFilterRunner('resources'),

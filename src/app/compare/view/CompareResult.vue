@@ -23,7 +23,7 @@ import { useAppStore } from '../../shared/view/stores/app.ts';
 import { describeComparedDiff, describeCopyDiff } from './compare-diff.ts';
 import { isZnodeRow, type CompareRow } from './compare-rows.ts';
 import { resolveSidePath, type CompareJobSpec, type ComparisonSide } from './compare-sides.ts';
-import { describeRow, isMutedRow, type NoteColumn } from './difference-text.ts';
+import { describeRow, isMutedRow, type NoteColumn, type PastResult } from './difference-text.ts';
 import DifferenceView from './DifferenceView.vue';
 import ExpectedMenu from './ExpectedMenu.vue';
 import FoldedAclsLine from './FoldedAclsLine.vue';
@@ -60,9 +60,7 @@ const {
   isEdited: boolean;
   refresh: () => Promise<void>;
   /** Set if `a` is an earlier state of `b`. Its only direction is a restore, to which no marks apply. */
-  past?:
-    | (Readonly<Record<'hint' | 'allClear' | 'allFolded', string>> & { readonly notes: readonly NoteColumn[] })
-    | undefined;
+  past?: PastResult | undefined;
 }>();
 const { t, count } = useText();
 const { number } = useFormat();
@@ -70,7 +68,7 @@ const app = useAppStore();
 const connections = useConnectionsStore();
 const jobs = useJobsStore();
 const workbench = useWorkbenchStore();
-const { loaded, failure, filter, isCut, counts, list, target } = differences;
+const { loaded, failure, filter, isCut, counts, added, list, target } = differences;
 const { rows, pathFilter, showsExpected } = list;
 const { planning, applying, answer, newAcls } = useCompareCopy({
   differences,
@@ -91,9 +89,11 @@ const uncompared = computed(() => countUncompared(listedJob.value.warnings));
 /** The descendants of a skipped znode are counted, but have no rows. */
 const listed = computed(() => ({
   ...listedJob.value.counts,
-  change: listedJob.value.counts.change + counts.value.extra,
+  create: listedJob.value.counts.create + added.value.create,
+  remove: listedJob.value.counts.remove + added.value.remove,
+  change: listedJob.value.counts.change + added.value.change + counts.value.extra,
   same: uncompared.value,
-  leave: listedJob.value.counts.leave - (listedJob.value.leftOut['below'] ?? 0),
+  leave: listedJob.value.counts.leave + added.value.leave - (listedJob.value.leftOut['below'] ?? 0),
 }));
 const getCount = (value: DifferenceFilter): number =>
   DIFFERENCE_FILTERS[value].reduce((sum, action) => sum + listed.value[action], 0);
@@ -129,7 +129,7 @@ const allClearTitle = computed(() => {
 const emptyTitle = computed(() => {
   const isFiltered = filter.value !== 'all' || pathFilter.value.trim() !== '';
   if (!isFiltered && !isCut.value && counts.value.acls > 0) return t('compare.acls.only');
-  return past === undefined || isFiltered || isCut.value ? t('common.noMatch') : past.allFolded;
+  return t('common.noMatch');
 });
 const cutText = computed(() =>
   isCut.value ? t('compare.truncated', { n: number(MAX_LOADED_DIFFERENCES) }) : undefined,
@@ -175,7 +175,8 @@ function describe(row: CompareRow): { text: string; tone: string } {
     return describeRowEffect(row, { list, source: getOtherSide(target.value), planned, hasChanged: false });
   if (list.marked.value.has(row.id) && !isPlanned)
     return { text: t('jobReview.effects.keepMarked'), tone: 'text-warning' };
-  return { text: describeRow(row, sides, app.settings.hideSecrets), tone: isMutedRow(row) ? 'muted' : '' };
+  const text = describeRow(row, sides, app.settings.hideSecrets);
+  return { text: past?.describe(row, text) ?? text, tone: isMutedRow(row) ? 'muted' : '' };
 }
 const notes = computed((): NoteColumn[] => [
   {
@@ -229,8 +230,15 @@ function openZnode(item: TransferZnodeResult, side = listLiveSides(item)[0]): vo
     class="placeholder"
     :icon="CircleHelp"
     :title="t(counts.expected > 0 ? 'compare.expected.inconclusive' : 'compare.inconclusive')"
+    :text="past?.uncompared"
   />
-  <EmptyState v-else-if="hasNoDifference" class="placeholder" :icon="CircleCheck" :title="allClearTitle" />
+  <EmptyState
+    v-else-if="hasNoDifference"
+    class="placeholder"
+    :icon="past?.uncompared ? CircleHelp : CircleCheck"
+    :title="allClearTitle"
+    :text="past?.uncompared"
+  />
   <template v-else>
     <p v-if="cutText" class="muted note">{{ cutText }}</p>
     <FoldedAclsLine :list="list" />
@@ -247,7 +255,8 @@ function openZnode(item: TransferZnodeResult, side = listLiveSides(item)[0]): vo
     >
       <template #diff="{ row }">
         <NewAclNote v-if="!past" v-model="newAcls" :planned="findPlanned(row)" :disabled="applying.busy.value" />
-        <JobItemDiff :job-id="loaded.jobId" v-bind="getDiffProps(row)">
+        <slot name="row-note" :row="row" />
+        <JobItemDiff v-if="past?.hasDiff(row) ?? true" :job-id="loaded.jobId" v-bind="getDiffProps(row)">
           <IconButton
             v-for="side in listLiveSides(row.item)"
             :key="side.key"

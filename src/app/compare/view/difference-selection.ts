@@ -13,6 +13,7 @@ export interface DifferenceWithAction {
   /** The path relative to the root of the comparison. It is empty for the root itself. */
   readonly path: string;
   readonly action: string;
+  readonly cannotRestore?: true | undefined;
 }
 
 export interface ZnodeSelectedForWrite {
@@ -31,8 +32,8 @@ export const ONLY_ON_SIDE_ACTIONS = { a: 'remove', b: 'create' } as const;
 
 export const getOtherSide = (side: ComparisonSideKey): ComparisonSideKey => (side === 'a' ? 'b' : 'a');
 
-export const canCheckDifference = ({ action }: DifferenceWithAction): boolean =>
-  action === 'create' || action === 'change' || action === 'remove';
+export const canCheckDifference = ({ action, cannotRestore }: DifferenceWithAction): boolean =>
+  cannotRestore !== true && (action === 'create' || action === 'change' || action === 'remove');
 
 /**
  * Checks or unchecks rows. A znode that exists on one side only takes its listed descendants along, which the user can

@@ -16,6 +16,18 @@ export interface NoteColumn extends VirtualTableColumn<CompareRow> {
   readonly getClass?: (row: CompareRow) => string;
 }
 
+/** How a comparison with an earlier state words its result. */
+export interface PastResult {
+  readonly hint: string;
+  readonly allClear: string;
+  /** Names what an all-clear does not cover. */
+  readonly uncompared: string | undefined;
+  readonly notes: readonly NoteColumn[];
+  /** Completes or replaces the text that any comparison has for a row. */
+  readonly describe: (row: CompareRow, text: string) => string;
+  readonly hasDiff: (row: CompareRow) => boolean;
+}
+
 export const isMutedRow = ({ item, parts, isQuiet, isExpected }: CompareRow): boolean =>
   !canCheckDifference(item) || parts.length > 0 || isQuiet || isExpected;
 

@@ -115,7 +115,8 @@ export function planZnodeCopy(leaves: readonly CompareRow[]): ZnodeSelectedForWr
   const settings = leaves.flatMap(({ setting }) => setting?.id ?? []);
   const isWholeValue = has('formatting', 'value');
   // The whole value can be copied even where a single setting cannot be written.
-  const hasAllSettings = settings.length > 0 && settings.length === differing?.length && !formattingDiffers;
+  const differsInMore = formattingDiffers === true || item.hasUnlistedSettings === true;
+  const hasAllSettings = settings.length > 0 && settings.length === differing?.length && !differsInMore;
 
   return {
     path,

@@ -24,7 +24,7 @@ export const DIFFERENCE_FILTERS = {
 } as const satisfies Record<string, readonly TransferAction[]>;
 export type DifferenceFilter = keyof typeof DIFFERENCE_FILTERS;
 
-interface LoadedDifferences {
+export interface LoadedDifferences {
   readonly jobId: string;
   /** The differences of every filter that has been chosen, so that a filter drops no selection. */
   readonly items: readonly TransferZnodeResult[];
@@ -96,16 +96,31 @@ function carryTicks(list: DifferenceRows, ticked: readonly CompareRow[]): void {
   list.check({ rows: [], isChecked: true, isOwn: false });
 }
 
+/** Runs a change of the rows, after which no more is ticked than before. */
+function keepTicksDuring(list: DifferenceRows, change: () => void): void {
+  const ticked = [...list.selected.value.values()].flat();
+  change();
+  if (ticked.length > 0) carryTicks(list, ticked);
+}
+
+/** Says for each action how many more znodes are presented than the job has listed. */
+function countAddedItems(listed: readonly TransferZnodeResult[], presented: readonly TransferZnodeResult[]) {
+  const added: Record<TransferAction, number> = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
+  for (const { action } of presented) added[action]++;
+  for (const { action } of listed) added[action]--;
+  return added;
+}
+
 /**
  * @param finishedJobId The ID of the comparison, or null while it runs. The previous rows stay until new ones load.
  * @param resultKey Changes when other subtrees are compared, which clears the rows and the selection.
- * @param isFolded Hides further rows.
+ * @param present Leaves out, changes or adds differences. The result must be in tree order.
  */
 export function useDifferences(
   finishedJobId: () => string | null,
   resultKey: () => string,
   sides: () => readonly ComparisonSide[],
-  isFolded: (item: TransferZnodeResult) => boolean = () => false,
+  present: (items: readonly TransferZnodeResult[]) => readonly TransferZnodeResult[] = (items) => items,
 ) {
   const jobs = useJobsStore();
   const formats = useCustomFormatsStore();
@@ -116,15 +131,17 @@ export function useDifferences(
   /** The side that a copy writes to. */
   const target = ref<ComparisonSideKey | null>(null);
 
+  const items = computed(() => present(loaded.value?.items ?? []));
   const list = useDifferenceRows({
-    items: () => loaded.value?.items ?? [],
+    items: () => items.value,
     sides,
     expected: () => expected.matcher.value,
     foldsAcl: () => (loaded.value?.foldsAcls ? () => true : undefined),
     getAction: (item) => getWriteAction(item, target.value),
-    isShown: (item) => DIFFERENCE_FILTERS[filter.value].some((each) => each === item.action) && !isFolded(item),
+    isShown: (item) => DIFFERENCE_FILTERS[filter.value].some((each) => each === item.action),
   });
   const counts = computed(() => countRows(list.znodes.value.filter(({ item }) => item.action === 'change')));
+  const added = computed(() => countAddedItems(loaded.value?.items ?? [], items.value));
   const isCut = computed(() => loaded.value?.isCut[filter.value] === true);
 
   async function read(jobId: string, signal: AbortSignal): Promise<void> {
@@ -169,8 +186,9 @@ export function useDifferences(
     immediate: true,
   });
 
+  const keepTicks = (change: () => void): void => keepTicksDuring(list, change);
   const isDeletion = (item: TransferZnodeResult): boolean =>
     target.value !== null && item.action === ONLY_ON_SIDE_ACTIONS[target.value];
 
-  return { loaded, failure, filter, isCut, expected, counts, list, target, chooseTarget, isDeletion };
+  return { loaded, failure, filter, isCut, expected, counts, added, list, target, chooseTarget, isDeletion, keepTicks };
 }

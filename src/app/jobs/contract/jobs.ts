@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot';
+import { PAST_FACTS } from '#core/model/past-facts.ts';
 import { CONSISTENCY_MODES, INCONSISTENCY_REASONS } from '#core/model/export-consistency.ts';
 import { HAZARD_KINDS, type HazardKind } from '#core/model/hazards.ts';
 import { CONFIG_FORMATS } from '#core/model/config-formats.ts';
@@ -53,6 +54,8 @@ const FileSideSchema = v.object({
   config: v.optional(ConfigFileChoiceSchema),
   /** The name to show, if the file is a subtree snapshot. */
   snapshot: v.optional(v.string()),
+  /** Set if History has chosen the file as an earlier state of the other side. It may then be a redacted export. */
+  isPast: v.optional(v.literal(true)),
   /** Only for a data directory: the zxid to read the tree at, or a session whose changes are to be undone. */
   at: v.optional(v.union([Int64Schema, SessionChangeSelector])),
 });
@@ -105,7 +108,8 @@ export const CompareJobSpecSchema = v.object({
   b: TransferSourceOrTarget,
   /** Whether differing sequence counters count as differences. */
   counters: v.optional(v.boolean()),
-  listsStats: v.optional(v.boolean()),
+  /** See `PastComparisonOptions` in src/core/transfer/api.ts. */
+  past: v.optional(v.object({ sinceMs: v.number(), isPartial: v.boolean() })),
   exclude,
   ...includeFields,
 });
@@ -227,8 +231,11 @@ export const TransferZnodeResult = v.object({
   dataLength: CountSchema,
   warnings: v.optional(v.array(v.picklist(HAZARD_KINDS))),
   review: v.optional(PreviewedWriteSchema),
-  /** Set in a comparison with `listsStats`. */
+  /** Set in a comparison with `past`. See `PastDetails` in src/core/model/past-facts.ts. */
   stats: v.optional(v.object({ a: v.nullable(StatSchema), b: v.nullable(StatSchema) })),
+  facts: v.optional(v.array(v.picklist(PAST_FACTS))),
+  cannotRestore: v.optional(v.literal(true)),
+  hasUnlistedSettings: v.optional(v.literal(true)),
   ...valueDetailFields,
 });
 export type TransferZnodeResult = v.InferOutput<typeof TransferZnodeResult>;

@@ -18,6 +18,7 @@ import { pickWriteOptions } from '#core/transfer/options.ts';
 import { copyStoredSettings } from '#core/transfer/values/copy-settings.ts';
 import { createRowComparer } from '#core/transfer/values/value-comparers.ts';
 import { isOverwriteToken } from '#core/transfer/write/tokens.ts';
+import { mayLackSecrets } from '#core/values/redaction/redact-value.ts';
 import { resolveEnteredPath } from '../../shared/service/entered-path.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
@@ -222,6 +223,7 @@ export async function toTransferEngineJobSpec(
             config: each.config,
           },
           below: each.below,
+          mayLackSecrets: each.isPast && mayLackSecrets,
         });
   const reviewed = await toEngineReview(deps, work, dryRun, selection);
   switch (work.kind) {
@@ -232,8 +234,8 @@ export async function toTransferEngineJobSpec(
     }
     case 'compare': {
       const sides = { a: await side(work.a), b: await side(work.b), listsVersions: true } as const;
-      const { counters, listsStats } = work;
-      return { kind: 'compare', ...sides, counters, listsStats, compareValues: createRowComparer() };
+      const { counters, past } = work;
+      return { kind: 'compare', ...sides, counters, past, compareValues: createRowComparer() };
     }
     case 'write': {
       const sides = { from: await side(work.from), to: await live(work.connectionId, work.path) };

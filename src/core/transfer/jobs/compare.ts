@@ -21,28 +21,35 @@ import { excludeStrayFiles } from '../stray-files.ts';
 import type { ValueComparer } from '../values/ports.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
 import { listZnodeVersions } from '../write/before-images.ts';
+import { PastComparison } from './past-comparison.ts';
 import { toSkippedNodeResult } from './report-skipped.ts';
 import { adaptEntriesToTargetStorage } from './copy-pairs.ts';
 
 export async function runCompareJob(
   run: TransferJobRun,
-  { a, b, counters = false, compareValues, listsVersions, listsStats }: Extract<JobSpec, { kind: 'compare' }>,
+  { a, b, counters = false, compareValues, listsVersions, past }: Extract<JobSpec, { kind: 'compare' }>,
 ): Promise<void> {
   const { acl, ephemerals } = run.options;
-  const options = { data: true, acl, ephemerals, needsRoot: true };
+  const options = { data: true, acl, ephemerals, ignoresFileExclusions: past !== undefined };
+  // A subtree that has been deleted or locked has a past too.
+  const needsRoot = (side: SubtreeRef): boolean => past === undefined || side === a;
 
   // Of two configuration files, only the first adopts the paths of the other.
   const counterpartOfB = a.kind === 'file' && a.input.config ? undefined : a;
   const getCounterpart = (side: SubtreeRef) => (side === a ? b : counterpartOfB);
   const open = (side: SubtreeRef): Promise<OpenedSubtree> =>
-    openSubtreeForReading(run, side, { ...options, counterpart: getCounterpart(side) }).catch((error: unknown) => {
+    openSubtreeForReading(run, side, {
+      ...options,
+      needsRoot: needsRoot(side),
+      counterpart: getCounterpart(side),
+    }).catch((error: unknown) => {
       throw a.kind === 'file' && b.kind === 'file' ? addFileNameToError(side, error) : error;
     });
 
   // Validating a file reports its own progress, so only two ensembles are opened concurrently.
   const [left, right] =
     a.kind === 'live' && b.kind === 'live' ? await waitForBoth(open(a), open(b)) : [await open(a), await open(b)];
-  [left, right].forEach(assertComparable);
+  if (past === undefined) [left, right].forEach(assertComparable);
   run.lacksTransactions = [a, b].some((side) => side.kind === 'live' && side.source.lacksTransactions === true);
   await checkExclusions(run, [
     { side: a, opened: left },
@@ -59,7 +66,8 @@ export async function runCompareJob(
 
   const kinds = left.source.kinds && right.source.kinds;
   const comparesAcls = acl && left.source.acls && right.source.acls;
-  const comparer = new ZnodePairComparator({ kinds, acl: comparesAcls }, listsStats);
+  const comparer = new ZnodePairComparator({ kinds, acl: comparesAcls }, past !== undefined);
+  const pastComparison = past && new PastComparison(past, a, left);
   const roots = [getOriginalRoot(a, left), getOriginalRoot(b, right)] as const;
   const counterRules = {
     areRevealed: revealsCounters(run, a) && revealsCounters(run, b),
@@ -91,27 +99,29 @@ export async function runCompareJob(
       let item = compared && compareCounters(run, pair, compared, counterRules);
       if (listsVersions && item && item.action !== 'same')
         item = { ...item, versions: listZnodeVersions(asNodeRecord(pair.a), asNodeRecord(pair.b)) };
-      if (listsStats && item && item.action !== 'same') item = { ...item, stats: listStats(pair) };
 
-      if (item === null) run.report.count('leave', 'below');
-      else run.report.add(item, item.action === 'leave');
-      if (item?.ignored && item.action === 'same' && item.warnings === undefined) run.report.ignored++;
-      for (const kind of item?.warnings ?? []) run.report.warn(kind, toAbsolutePath('/', pair.path));
+      const revised = pastComparison ? pastComparison.revise(pair, item) : item;
+      if (revised !== 'held') reportResult(run, revised);
       run.count(pair.path, item?.dataLength ?? 0);
     }
   }
   counterRules.differing.visit(null);
+  for (const item of pastComparison?.finish() ?? []) reportResult(run, item);
+}
+
+/** @param item Null for a znode below a skipped one. */
+function reportResult({ report }: TransferJobRun, item: JobNodeResult | null): void {
+  if (item === null) return report.count('leave', 'below');
+
+  report.add(item, item.action === 'leave');
+  if (item.ignored && item.action === 'same' && item.warnings === undefined) report.ignored++;
+  for (const kind of item.warnings ?? []) report.warn(kind, toAbsolutePath('/', item.path));
 }
 
 /** Returns the absolute path of a subtree. For an export, that is where it was read. */
 function getOriginalRoot(side: SubtreeRef, { file }: OpenedSubtree): string {
   return side.kind === 'live' ? side.path : toAbsolutePath(file?.metadata.root ?? '/', side.below);
 }
-
-const listStats = ({ a, b }: ZnodeEntryPair) => ({
-  a: asNodeRecord(a)?.stat ?? null,
-  b: asNodeRecord(b)?.stat ?? null,
-});
 
 const hasDifferentData = ({ action, differences }: JobNodeResult): boolean =>
   action === 'create' || action === 'remove' || differences.includes('data');

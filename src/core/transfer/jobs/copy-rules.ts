@@ -7,6 +7,7 @@ import {
   warnAboutParentData,
 } from '../config-files/job-rules.ts';
 import { guardUnstatedData, keepZnodesUnfitForZkui, warnAboutLineEndings } from '../import-guards.ts';
+import { keepRedactedZnodes } from '../redaction/guard.ts';
 import { limitToListed } from '../saved-plan/limit-writes.ts';
 import { guardExcludedReaders } from '../write/added-readers.ts';
 import { guardInheritedAcls, guardOpenAcls, warnAboutPublishedCreates } from '../write/ignored-acls.ts';
@@ -47,6 +48,7 @@ export const COPY_RULES: readonly RuleFactory[] = [
   stopAtLeftoverItems,
   markLeftoverItems,
   guardUnstatedData,
+  keepRedactedZnodes,
 
   // Which writes belong to the job. The later groups raise no hazard for a write that is dropped here.
   () => skipUncopiableParts,

@@ -17,7 +17,7 @@ import { isRunActive } from './run-liveness.ts';
 import { adaptToHost } from './unattended-host.ts';
 import { createWorkerRunner } from './worker-process.ts';
 
-const createBackupPlatform = ({
+export const createBackupPlatform = ({
   files,
   dataDirectory,
   serverEnv = {},

@@ -43,6 +43,8 @@ export interface TreeOmissions {
   readonly maskedAcls: number;
   /** For each absolute path, the number of its children that may be missing. */
   readonly children: ReadonlyMap<string, number>;
+  /** The same for the further missing children, which are known to be ephemeral. */
+  readonly ephemerals: ReadonlyMap<string, number>;
 }
 
 /** A state that a `RecordedHistory` can reproduce. */

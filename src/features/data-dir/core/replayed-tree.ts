@@ -179,7 +179,8 @@ export class ReplayedTree {
 
   /** What a job must know about this tree, in the fields of its `JobSessionProvider`. */
   get jobSourceInfo() {
-    return { asOfMs: this.atMs, lacksTransactions: this.lacksTransactions, omittedChildren: this.omissions?.children };
+    const { children: omittedChildren, ephemerals: omittedEphemerals } = this.omissions ?? {};
+    return { asOfMs: this.atMs, lacksTransactions: this.lacksTransactions, omittedChildren, omittedEphemerals };
   }
 
   get nodes(): number {

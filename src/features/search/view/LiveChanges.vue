@@ -1,8 +1,10 @@
 <script setup lang="ts">
-/** The answer of "Changes since" if there is no earlier state: what the live stats of the subtree reveal. */
+/** The changes of a subtree if there is no earlier state: what the live stats of the subtree reveal. */
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
-import { formatChangeTime } from '#app/compare/view/changes/change-text.ts';
+import { formatChangeTime, formatLoggedAuthors } from '#app/compare/view/changes/change-text.ts';
+import { openHistory } from '#app/compare/view/changes/open-history.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
@@ -12,7 +14,8 @@ import VirtualTable from '#app/shared/view/components/patterns/VirtualTable.vue'
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
-import { scanLiveChanges, type LiveChangeRow } from './live-changes.ts';
+import type { LiveChange } from '../contract.ts';
+import { scanLiveChanges, type LiveAnswer, type LiveChangeRow } from './live-changes.ts';
 import { ScanController } from './scan-controller.ts';
 import ScanControls from './ScanControls.vue';
 import SkippedNodeNotes from './SkippedNodeNotes.vue';
@@ -25,12 +28,13 @@ const tree = useTreeStore();
 const isProduction = useConnectionsStore().byId.get(connectionId)?.environment === 'production';
 const walk = new ScanController(connectionId, isProduction ? 'gentle' : 'quick');
 const { state } = walk;
-const rows = shallowRef<readonly LiveChangeRow[] | null>(null);
+const answer = shallowRef<LiveAnswer | null>(null);
+const rows = computed(() => answer.value?.rows ?? null);
 const active = ref<number>(-1);
-void scanLiveChanges(walk, path, sinceMs).then((found) => (rows.value = found));
+void scanLiveChanges(walk, path, sinceMs).then((found) => (answer.value = found));
 onBeforeUnmount(() => walk.stop());
 
-function describe({ change, stat, mayHaveLostChildren }: LiveChangeRow): string {
+function describeStat({ change, stat, mayHaveLostChildren }: LiveChange): string[] {
   const created = t(stat.ephemeralOwner === 0n ? 'changesSince.kinds.create' : 'changesSince.live.ephemeral');
   // The time is that of the last write, which need not be the creation.
   const isModified = change === 'created' ? stat.version > 0 : change === 'modified';
@@ -38,14 +42,29 @@ function describe({ change, stat, mayHaveLostChildren }: LiveChangeRow): string 
     ...(change === 'created' ? [created] : []),
     ...(isModified ? [t('changesSince.kinds.setData')] : []),
     ...(mayHaveLostChildren ? [t('changesSince.live.lostChildren')] : []),
-  ].join(' · ');
+  ];
+}
+
+function describe({ live, deleted, isAclSet }: LiveChangeRow): string {
+  if (deleted) return t(deleted.isEphemeral ? 'changesSince.facts.deletedEphemeral' : 'changesSince.kinds.delete');
+  return [...(live ? describeStat(live) : []), ...(isAclSet ? [t('changesSince.kinds.setAcl')] : [])].join(' · ');
+}
+
+function describeTime({ atMs, deleted }: LiveChangeRow): string {
+  if (atMs !== null) return formatChangeTime(atMs);
+  return deleted ? t('changesSince.after', { time: formatChangeTime(deleted.seenMs) }) : t('common.unknown');
+}
+
+function describeAuthor({ author, logged }: LiveChangeRow): string {
+  if (author === 'own') return t('changesSince.own');
+  return [author && t(`changesSince.${author}`), formatLoggedAuthors(logged)].filter(Boolean).join('; ');
 }
 
 const columns = computed((): VirtualTableColumn<LiveChangeRow>[] => {
   const author = {
     key: 'author',
     label: t('changesSince.columns.author'),
-    text: (row: LiveChangeRow) => (row.author === null ? '' : t(`changesSince.${row.author}`)),
+    text: describeAuthor,
   };
   return [
     { key: 'path', label: t('changesSince.columns.path'), path: (row) => row.path },
@@ -54,15 +73,21 @@ const columns = computed((): VirtualTableColumn<LiveChangeRow>[] => {
       key: 'time',
       kind: 'whole',
       label: t('changesSince.columns.time'),
-      text: ({ change, stat }) => (change === null ? t('common.unknown') : formatChangeTime(Number(stat.mtime))),
+      text: describeTime,
     },
-    ...(rows.value?.some((row) => row.author !== null) ? [author] : []),
+    ...(rows.value?.some((row) => describeAuthor(row) !== '') ? [author] : []),
   ];
 });
-const isComplete = computed(() => state.counts.unreadable === 0 && state.counts.unlistedPath === undefined);
+const emptyTitle = computed(() => {
+  if (answer.value?.isRootMissing) return t('changesSince.live.missing');
+  const isComplete = state.counts.unreadable === 0 && state.counts.unlistedPath === undefined;
+  return t(isComplete ? 'changesSince.live.none' : 'changesSince.live.inconclusive');
+});
 
 function open(row: LiveChangeRow | undefined): void {
-  if (row !== undefined) void tree.goTo(connectionId, row.path);
+  if (row === undefined) return;
+  if (isViewer()) void tree.goTo(connectionId, row.path);
+  else openHistory(connectionId, row.path, 'versions');
 }
 </script>
 
@@ -82,12 +107,7 @@ function open(row: LiveChangeRow | undefined): void {
       :text="count('changesSince.live.truncated', state.counts.found, { shown: number(rows.length) })"
     />
     <SkippedNodeNotes :connection-id="connectionId" :counts="state.counts" />
-    <EmptyState
-      v-if="rows.length === 0"
-      compact
-      drawing="empty"
-      :title="t(isComplete ? 'changesSince.live.none' : 'changesSince.live.inconclusive')"
-    />
+    <EmptyState v-if="rows.length === 0" compact drawing="empty" :title="emptyTitle" />
     <VirtualTable
       v-else
       v-model:active="active"

@@ -1,26 +1,90 @@
-/** Scans a subtree for the changes that its stats reveal. */
+/** Scans a subtree for the changes that its stats reveal, and adds those that the sources of history know. */
 
 import { matchOwnWritesSince, type OwnShare } from '#app/compare/view/changes/change-facts.ts';
-import { listChangeAuthors } from '#app/compare/view/stores/changes.ts';
-import { getBackend } from '#app/shared/view/stores/backend.ts';
-import { toRelativePath } from '#core/model/relative-path.ts';
+import { listAclChanges } from '#app/compare/view/changes/subtree-answer.ts';
+import { listChangeAuthors, listDeletedZnodes, type ChangeAuthors } from '#app/compare/view/stores/changes.ts';
+import type { DeletedZnode, LoggedChange } from '#app/history/contract/evidence.ts';
+import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { comparePathsNaturally } from '#core/model/natural-order.ts';
+import { toAbsolutePath, toRelativePath } from '#core/model/relative-path.ts';
 import type { LiveChange } from '../contract.ts';
 import type { ScanController } from './scan-controller.ts';
 
-export interface LiveChangeRow extends LiveChange {
+export interface LiveChangeRow {
+  readonly path: string;
+  /** What its live stat shows. */
+  readonly live?: LiveChange | undefined;
+  readonly deleted?: DeletedZnode | undefined;
+  readonly isAclSet: boolean;
+  /** Null if no source has the time of the last change. */
+  readonly atMs: number | null;
   readonly author: OwnShare;
+  readonly logged: readonly LoggedChange[];
+}
+
+export interface LiveAnswer {
+  readonly rows: readonly LiveChangeRow[];
+  readonly isRootMissing: boolean;
+}
+
+interface LiveEvidence {
+  readonly changes: readonly LiveChange[];
+  readonly authors: ChangeAuthors;
+  readonly deleted: ReadonlyMap<string, DeletedZnode>;
+}
+
+export function listLiveRows(
+  root: string,
+  sinceMs: number,
+  { changes, authors, deleted }: LiveEvidence,
+): LiveChangeRow[] {
+  const byPath = new Map(changes.map((change) => [toRelativePath(root, change.path), change]));
+  const aclChanges = listAclChanges(authors, sinceMs);
+  const paths = [...new Set([...byPath.keys(), ...deleted.keys(), ...aclChanges])].sort(comparePathsNaturally);
+
+  return paths.map((path) => {
+    const live = byPath.get(path);
+    const own = authors.own.get(path) ?? [];
+    const logged = authors.logged.get(path)?.latest ?? [];
+    const row = {
+      path: toAbsolutePath(root, path),
+      live,
+      deleted: deleted.get(path),
+      isAclSet: aclChanges.has(path),
+      logged,
+    };
+    if (live?.change != null)
+      return { ...row, atMs: Number(live.stat.mtime), author: matchOwnWritesSince(sinceMs, live.stat, own).share };
+
+    const kind = row.deleted === undefined ? 'setAcl' : 'delete';
+    const ownWrite = own.find(({ change, atMs }) => change === kind && atMs >= sinceMs);
+    const share = ownWrite?.isUnconfirmed ? 'perhapsOwn' : 'own';
+    return {
+      ...row,
+      atMs: logged.at(-1)?.atMs ?? ownWrite?.atMs ?? null,
+      author: ownWrite === undefined ? null : share,
+    };
+  });
 }
 
 /** Returns null if the scan was stopped or has failed. */
-export function scanLiveChanges(walk: ScanController, path: string, sinceMs: number): Promise<LiveChangeRow[] | null> {
+export function scanLiveChanges(walk: ScanController, path: string, sinceMs: number): Promise<LiveAnswer | null> {
   return walk.run(null, async (params, signal) => {
-    const { changes, counts } = await getBackend().call('search.listChanges', { ...params, path, sinceMs }, { signal });
-    const { own } = await listChangeAuthors({ connectionId: params.connectionId, path, sinceMs }, signal);
-    walk.state.counts = counts;
+    const scanned = await getBackend()
+      .call('search.listChanges', { ...params, path, sinceMs }, { signal })
+      .catch((error: unknown) => {
+        if (toUiFailure(error).code !== 'NoNode') throw error;
+        return null;
+      });
 
-    return changes.map((znode) => {
-      const { share } = matchOwnWritesSince(sinceMs, znode.stat, own.get(toRelativePath(path, znode.path)));
-      return { ...znode, author: znode.change === null ? null : share };
-    });
+    const request = { connectionId: params.connectionId, path, sinceMs };
+    const [authors, deleted] = await Promise.all([
+      listChangeAuthors(request, signal),
+      listDeletedZnodes(request, null, [], signal),
+    ]);
+    if (scanned !== null) walk.state.counts = scanned.counts;
+
+    const rows = listLiveRows(path, sinceMs, { changes: scanned?.changes ?? [], authors, deleted });
+    return { rows, isRootMissing: scanned === null };
   });
 }

@@ -1,13 +1,11 @@
 <script setup lang="ts">
 /** Compares an earlier state of a subtree with the live one, and restores the checked differences. */
-import { computed, onBeforeUnmount, ref, watch } from 'vue';
+import { computed, watch } from 'vue';
 import type { Evidence } from '#app/history/contract/evidence.ts';
 import JobConsistencyNotes from '#app/jobs/view/JobConsistencyNotes.vue';
 import JobProgress from '#app/jobs/view/JobProgress.vue';
 import JobRateField from '#app/jobs/view/JobRateField.vue';
 import JobWarnings from '#app/jobs/view/JobWarnings.vue';
-import { useJobsStore, type TransferZnodeResult } from '#app/jobs/view/stores/jobs.ts';
-import { useRequest } from '#app/shared/view/base/use-request.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
@@ -15,13 +13,10 @@ import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
-import type { ComparisonSide } from '../compare-sides.ts';
 import CompareResult from '../CompareResult.vue';
-import { listChangeAuthors, type ChangeAuthors } from '../stores/changes.ts';
-import { useComparison } from '../use-comparison.ts';
-import { useDifferences } from '../use-differences.ts';
-import { isEarlierChange } from './change-facts.ts';
-import { formatChangeTime, listChangeColumns } from './change-text.ts';
+import { describePastResult, explainRow, formatChangeTime } from './change-text.ts';
+import { openHistory } from './open-history.ts';
+import { useSubtreeChanges } from './use-subtree-changes.ts';
 
 const { connectionId, path, sinceMs, evidence } = defineProps<{
   connectionId: string;
@@ -31,63 +26,11 @@ const { connectionId, path, sinceMs, evidence } = defineProps<{
 }>();
 const emit = defineEmits<{ unusable: [kind: 'absent' | 'partial' | 'failed'] }>();
 const { t, count } = useText();
-const jobs = useJobsStore();
-const { job, spec, draft, resultKey, isRunning, isOutdated, failure, run } = useComparison(connectionId, undefined);
-
-const { file, below, zxid } = evidence;
-const time = computed(() => formatChangeTime(evidence.atMs));
-const label =
-  zxid === undefined
-    ? { snapshot: t('changesSince.snapshotLabel', { time: formatChangeTime(evidence.atMs) }) }
-    : { at: zxid };
-const a = { kind: 'file', file, below, ...label } as const;
-const b = { kind: 'live', connectionId, path } as const;
-const sides = computed((): [ComparisonSide, ComparisonSide] => [
-  {
-    key: 'a',
-    source: a,
-    name: time.value,
-    badgeId: undefined,
-    isLabel: true,
-    onlyLabel: t('changesSince.kinds.delete'),
-  },
-  {
-    key: 'b',
-    source: b,
-    name: t('changesSince.now'),
-    badgeId: undefined,
-    isLabel: true,
-    onlyLabel: t('changesSince.kinds.create'),
-  },
-]);
-
-const showsEarlier = ref<boolean>(false);
-const isEarlier = (item: TransferZnodeResult): boolean => evidence.kind === 'point' && isEarlierChange(item, sinceMs);
-const differences = useDifferences(
-  () => (isRunning.value ? null : (job.value?.jobId ?? null)),
-  () => resultKey.value,
-  () => sides.value,
-  (item) => !showsEarlier.value && isEarlier(item),
-);
-const earlierCount = computed(() => differences.loaded.value?.items.filter(isEarlier).length ?? 0);
-
-const { result: authors, failure: authorsFailure, load } = useRequest<ChangeAuthors>({ keepsResult: true });
-const past = computed(() => ({
-  notes: listChangeColumns(authors.value),
-  hint: t('changesSince.selectHint'),
-  allClear: t('changesSince.none', { time: time.value }),
-  allFolded: t('changesSince.allEarlier', { time: formatChangeTime(sinceMs) }),
-}));
-
-// The authors are read after the comparison, so that they include every change that it has found.
-watch(
-  () => differences.loaded.value?.jobId,
-  (jobId) => {
-    if (jobId === undefined) return;
-    if (differences.target.value === null) differences.chooseTarget('b');
-    void load((signal) => listChangeAuthors({ connectionId, path, sinceMs: evidence.atMs }, signal));
-  },
-);
+const question = { connectionId, path, sinceMs, evidence };
+const { job, spec, sides, differences, isRunning, isOutdated, failure, run, cancel, ...answer } =
+  useSubtreeChanges(question);
+const { further, furtherFailure, showsEarlier, earlierCount } = answer;
+const past = computed(() => describePastResult(question, further.value, earlierCount.value > 0));
 
 /** A comparison names its znodes from its own root. */
 const warnings = computed(() =>
@@ -97,16 +40,8 @@ const warnings = computed(() =>
 const problem = computed(() => failure.value ?? job.value?.failure ?? null);
 watch(problem, (now) => {
   if (now?.code === 'NoNode' || now?.code === 'NotInFile')
-    emit('unusable', evidence.lacksUnreadable ? 'partial' : 'absent');
+    emit('unusable', evidence.lacksUnreadable || evidence.omits.includes('znodes') ? 'partial' : 'absent');
 });
-
-function cancel(): void {
-  if (job.value && isRunning.value) jobs.control(job.value.jobId, 'cancel').catch(() => undefined);
-}
-
-draft.value = { kind: 'compare', a, b, acl: true, ephemerals: false, listsStats: true };
-const starting = run();
-onBeforeUnmount(() => void starting.then(cancel));
 </script>
 
 <template>
@@ -128,7 +63,7 @@ onBeforeUnmount(() => void starting.then(cancel));
       <JobConsistencyNotes v-if="job.changed > 0" class="note" :job="job" />
       <JobWarnings class="note" :warnings="warnings" />
     </template>
-    <ErrorNote v-if="authorsFailure" class="note" :failure="authorsFailure" :title="t('changesSince.authorsFailed')" />
+    <ErrorNote v-if="furtherFailure" class="note" :failure="furtherFailure" :title="t('changesSince.authorsFailed')" />
     <CompareResult
       :job="job"
       :spec="spec"
@@ -144,6 +79,13 @@ onBeforeUnmount(() => void starting.then(cancel));
           v-model="showsEarlier"
           :label="count('changesSince.showEarlier', earlierCount, { time: formatChangeTime(sinceMs) })"
         />
+      </template>
+      <template #row-note="{ row }">
+        <NoticeBar v-if="explainRow(row)" :text="explainRow(row) ?? ''">
+          <Button size="small" @click="openHistory(connectionId, toAbsolutePath(path, row.path), 'versions')">{{
+            t('changesSince.showVersions')
+          }}</Button>
+        </NoticeBar>
       </template>
     </CompareResult>
   </template>

@@ -3,10 +3,11 @@
 import type { LoggedZnode, OwnWrite } from '#app/history/contract/evidence.ts';
 import { isWrittenZnode } from '#app/history/core/written-znode.ts';
 import type { TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
+import type { PastFact } from '#core/model/past-facts.ts';
 import type { Stat } from '#core/model/stat.ts';
 
 type Versions = Pick<Stat, 'czxid' | 'version' | 'aversion'>;
-type Difference = Pick<TransferZnodeResult, 'action' | 'differences' | 'stats'>;
+type Difference = Pick<TransferZnodeResult, 'action' | 'differences' | 'stats' | 'facts'>;
 
 /** How many of a znode's changes the user has made. */
 export type OwnShare = 'own' | 'partlyOwn' | 'perhapsOwn' | null;
@@ -54,16 +55,13 @@ export function matchOwnWritesSince(sinceMs: number, now: Stat, writes: readonly
   return matchOwnWrites({ ...current, version }, current, recent);
 }
 
-/** Returns the time of the value's last change, if the value is what differs. */
-export function getModifiedMs({ action, differences, stats }: Difference): number | null {
-  const isModified = action === 'create' || differences.includes('data');
-  return isModified && stats?.b ? Number(stats.b.mtime) : null;
-}
+const WRITE_FACTS: readonly PastFact[] = ['created', 'written', 'rewritten'];
 
-/** Whether a difference certainly arose before a time. A deletion and an ACL change have no time. */
-export function isEarlierChange(item: Difference, sinceMs: number): boolean {
-  const hasAclChange = item.action === 'create' ? item.stats?.b?.aversion !== 0 : item.differences.includes('acl');
-  return !hasAclChange && (getModifiedMs(item) ?? Infinity) < sinceMs;
+/** Returns the time of the value's last change, if the row is about the value. */
+export function getModifiedMs({ action, differences, stats, facts = [] }: Difference): number | null {
+  const isModified =
+    action === 'create' || differences.includes('data') || facts.some((each) => WRITE_FACTS.includes(each));
+  return isModified && stats?.b ? Number(stats.b.mtime) : null;
 }
 
 /** Returns the time of the last known change, or null if none has a time. */

@@ -4,12 +4,20 @@ import type { Evidence, LoggedChange, SkippedEvidence } from '#app/history/contr
 import type { TimelineOrigin } from '#app/history/contract/timeline.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
+import type { PastFact } from '#core/model/past-facts.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { CompareRow } from '../compare-rows.ts';
-import type { NoteColumn } from '../difference-text.ts';
-import type { ChangeAuthors, ChangesPlan } from '../stores/changes.ts';
+import type { NoteColumn, PastResult } from '../difference-text.ts';
+import type { ChangesPlan } from '../stores/changes.ts';
 import { findChangeTime, getModifiedMs, matchOwnWrites } from './change-facts.ts';
 import './messages.ts';
+import {
+  countWrites,
+  findSettingTime,
+  isExactBase,
+  type FurtherEvidence,
+  type SubtreeQuestion,
+} from './subtree-answer.ts';
 
 const { t, count, translateBackend } = useText();
 const format = useFormat();
@@ -17,6 +25,7 @@ const format = useFormat();
 function formatOrigin({ kind, name }: TimelineOrigin): string {
   if (kind === 'snapshot')
     return name ? t('changesSince.origins.namedSnapshot', { name }) : t('changesSince.origins.snapshot');
+  if (kind === 'export') return t('changesSince.origins.export', { name: name?.split(/[\\/]/).at(-1) ?? '' });
   return t(kind === 'backup' ? 'changesSince.origins.backup' : 'changesSince.origins.dataDir');
 }
 
@@ -24,7 +33,8 @@ export function describeEvidence({ evidence, sinceMs }: ChangesPlan): string {
   if (evidence === null) return t('changesSince.evidence.stats', { time: format.dateTime(sinceMs) });
 
   const params = { source: formatOrigin(evidence.origin), time: format.dateTime(evidence.atMs) };
-  return t(`changesSince.evidence.${evidence.kind}`, params);
+  if (evidence.kind === 'logs') return t('changesSince.evidence.logs', params);
+  return t(evidence.atMs >= sinceMs ? 'changesSince.evidence.chosen' : 'changesSince.evidence.point', params);
 }
 
 export const describeSkipped = ({ kind, origin, detail = '', detailKeyed }: SkippedEvidence): string =>
@@ -51,6 +61,14 @@ export function formatChangeTime(atMs: number): string {
   return format.date(atMs) === format.date(Date.now()) ? format.time(atMs) : format.dateTime(atMs);
 }
 
+export const formatBaseLabel = ({ origin, atMs }: Evidence): string =>
+  t(origin.kind === 'export' ? 'changesSince.exportLabel' : 'changesSince.snapshotLabel', {
+    time: formatChangeTime(atMs),
+  });
+
+export const formatLoggedAuthors = (changes: readonly LoggedChange[]): string =>
+  [...new Set(changes.toReversed().map(formatSession))].join('; ');
+
 function formatSession({ session, client }: LoggedChange): string {
   if (session === 0n) return t('changesSince.server');
   return client === null ? formatHexId(session) : `${formatHexId(session)}, ${client}`;
@@ -59,11 +77,13 @@ function formatSession({ session, client }: LoggedChange): string {
 const formatLoggedChange = (each: LoggedChange): string =>
   [formatChangeTime(each.atMs), t(`changesSince.kinds.${each.change}`), formatSession(each)].join(' · ');
 
-function describeChange({ item, path }: CompareRow, authors: ChangeAuthors | null) {
+function describeChange({ item, path }: CompareRow, { evidence }: SubtreeQuestion, further: FurtherEvidence | null) {
+  const authors = further?.authors;
   const logged = authors?.logged.get(path);
   const { own, share } = matchOwnWrites(item.stats?.a ?? null, item.stats?.b ?? null, authors?.own.get(path));
   const atMs = findChangeTime(item, own, logged);
-  const time = atMs === null ? t('common.unknown') : formatChangeTime(atMs);
+  const afterMs = further?.deleted.get(path)?.seenMs ?? evidence.confirmedMs;
+  const time = atMs === null ? t('changesSince.after', { time: formatChangeTime(afterMs) }) : formatChangeTime(atMs);
 
   const changes = logged?.latest.toReversed() ?? [];
   const isAfterLogs = changes[0] !== undefined && (getModifiedMs(item) ?? 0) > changes[0].atMs;
@@ -79,10 +99,24 @@ function describeChange({ item, path }: CompareRow, authors: ChangeAuthors | nul
   };
 }
 
-/** The rows of a znode's settings share the time and the author in its own row. */
-export function listChangeColumns(authors: ChangeAuthors | null): NoteColumn[] {
-  const describe = (row: CompareRow) =>
-    row.kind === 'znode' && row.item.stats ? describeChange(row, authors) : undefined;
+/** A setting shares the time in its znode's row only if the last write has certainly changed it. */
+function describeSettingTime(
+  { item, setting }: CompareRow,
+  question: SubtreeQuestion,
+  further: FurtherEvidence | null,
+) {
+  const { fromMs, toMs } = findSettingTime(item, setting?.id, question, further);
+  if (fromMs < toMs) return t('changesSince.between', { from: formatChangeTime(fromMs), to: formatChangeTime(toMs) });
+  return countWrites(item) === 1 ? '' : formatChangeTime(toMs);
+}
+
+function listChangeColumns(question: SubtreeQuestion, further: FurtherEvidence | null): NoteColumn[] {
+  function describe(row: CompareRow) {
+    if (row.kind === 'setting')
+      return { time: describeSettingTime(row, question, further), author: '', details: undefined };
+    const isChange = row.kind === 'znode' && row.item.action !== 'leave' && row.item.action !== 'same';
+    return isChange ? describeChange(row, question, further) : undefined;
+  }
   const toColumn = (key: 'time' | 'author'): NoteColumn => ({
     key,
     label: t(`changesSince.columns.${key}`),
@@ -91,6 +125,53 @@ export function listChangeColumns(authors: ChangeAuthors | null): NoteColumn[] {
     title: (row) => describe(row)?.details,
   });
 
-  const hasAuthors = authors !== null && authors.own.size + authors.logged.size > 0;
+  const hasAuthors = further !== null && further.authors.own.size + further.authors.logged.size > 0;
   return hasAuthors ? [toColumn('time'), toColumn('author')] : [toColumn('time')];
+}
+
+function describeFact(fact: PastFact, { item }: CompareRow, question: SubtreeQuestion): string {
+  if (fact === 'created' && item.kind === 'ephemeral') return t('changesSince.live.ephemeral');
+  if (fact === 'created') return t(item.stats?.a ? 'changesSince.facts.recreated' : 'changesSince.kinds.create');
+
+  // After an older base, the value may have been another one at the time.
+  const isValueKnown = isExactBase(question) || countWrites(item) === 1;
+  return t(`changesSince.facts.${fact === 'rewritten' && !isValueKnown ? 'written' : fact}`);
+}
+
+function describePastRow(row: CompareRow, text: string, question: SubtreeQuestion): string {
+  const { action, kind, facts = [], cannotRestore } = row.item;
+  if (row.kind !== 'znode') return text;
+  if (action === 'remove') return kind === 'ephemeral' ? t('changesSince.facts.deletedEphemeral') : text;
+
+  const hasDifference = cannotRestore !== true && !facts.includes('omitted');
+  const texts = facts.map((fact) => describeFact(fact, row, question));
+  return [...(hasDifference ? [text] : []), ...texts].filter(Boolean).join(' · ');
+}
+
+/** Says why a row cannot be ticked. It returns undefined for any other row. */
+export function explainRow({ item: { action, kind, facts = [], cannotRestore } }: CompareRow): string | undefined {
+  if (cannotRestore !== true && !facts.includes('omitted')) return undefined;
+  if (kind === 'ephemeral') return t('changesSince.why.ephemeral');
+  if (facts.includes('lockedOut') || facts.includes('unreadable')) return t('changesSince.why.unreadable');
+  if (action !== 'remove' && facts.every((fact) => fact === 'lostChildren')) return t('changesSince.why.lostChildren');
+  return t('changesSince.why.noValue');
+}
+
+/** @param hasEarlier Whether differences from before the time are hidden. */
+export function describePastResult(
+  question: SubtreeQuestion,
+  further: FurtherEvidence | null,
+  hasEarlier: boolean,
+): PastResult {
+  const { evidence, sinceMs } = question;
+  const omitted = evidence.omits.map((each) => t(`changesSince.omissions.${each}`));
+  return {
+    notes: listChangeColumns(question, further),
+    hint: t('changesSince.selectHint'),
+    allClear: t(hasEarlier ? 'changesSince.allEarlier' : 'changesSince.none', { time: formatChangeTime(sinceMs) }),
+    uncompared:
+      omitted.length === 0 ? undefined : t('changesSince.uncompared', { what: omitted.join(t('common.list')) }),
+    describe: (row, text) => describePastRow(row, text, question),
+    hasDiff: (row) => explainRow(row) === undefined || (row.item.action === 'remove' && row.item.stats?.a != null),
+  };
 }

@@ -1,6 +1,14 @@
-/** The calls behind "Changes since". A viewer may make none of them, and has only the live stats. */
+/** The calls behind a subtree's changes. A viewer may make none of them, and has only the live stats. */
 
-import type { EvidenceChoice, LoggedZnode, OwnWrite } from '#app/history/contract/evidence.ts';
+import type {
+  ChangedValue,
+  DeletedZnode,
+  Evidence,
+  EvidenceChoice,
+  LoggedZnode,
+  OwnWrite,
+  SettingTime,
+} from '#app/history/contract/evidence.ts';
 import { isViewer } from '#app/shared/view/base/viewer.ts';
 import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
 
@@ -62,4 +70,27 @@ export async function listChangeAuthors(request: ChangesRequest, signal: AbortSi
     own.set(write.path, writes);
   }
   return { own, logged: new Map(listed.logged.map((znode) => [znode.path, znode])) };
+}
+
+/** Lists the deleted znodes that the base does not have, by their relative paths. */
+export async function listDeletedZnodes(
+  request: ChangesRequest,
+  base: Evidence | null,
+  listed: string[],
+  signal: AbortSignal,
+): Promise<ReadonlyMap<string, DeletedZnode>> {
+  const deleted = isViewer()
+    ? []
+    : await getBackend().call('history.listDeleted', { ...request, base, listed }, { signal });
+  return new Map(deleted.map((znode) => [znode.path, znode]));
+}
+
+export async function dateSettings(
+  request: ChangesRequest,
+  values: ChangedValue[],
+  signal: AbortSignal,
+): Promise<ReadonlyMap<string, readonly SettingTime[]>> {
+  const times =
+    values.length === 0 ? [] : await getBackend().call('history.dateSettings', { ...request, values }, { signal });
+  return Map.groupBy(times, ({ path }) => path);
 }

@@ -76,8 +76,9 @@ export async function loadExportTree(items: AsyncIterable<ExportStreamItem>): Pr
 
   // Unless a read was denied, each missing child is ephemeral. The ancestors of a chroot can have any other children.
   const children = unreadable > 0 ? missing : new Map<string, number>();
+  const ephemerals = unreadable > 0 ? new Map<string, number>() : missing;
   for (const path of listPathsFromRoot(root || '/').slice(0, -1)) children.set(path, 1);
-  return { database, znodes, omissions: { root: root || '/', unreadable, maskedAcls, children } };
+  return { database, znodes, omissions: { root: root || '/', unreadable, maskedAcls, children, ephemerals } };
 }
 
 /** Adds a znode's children to the missing ones, and removes the znode itself from those of its parent. */

@@ -1,9 +1,8 @@
-/** Tests which changes are labelled as the user's own, and which are folded as earlier than the chosen time. */
+/** Tests which changes are labelled as the user's own. */
 
 import { expect, test } from 'vitest';
-import { isEarlierChange, matchOwnWrites, matchOwnWritesSince } from '#app/compare/view/changes/change-facts.ts';
+import { matchOwnWrites, matchOwnWritesSince } from '#app/compare/view/changes/change-facts.ts';
 import type { OwnWrite } from '#app/history/contract/evidence.ts';
-import type { TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
 import type { Stat } from '#core/model/stat.ts';
 
 const at = (version: number, aversion = 0, czxid = 1n) => ({ czxid, version, aversion });
@@ -45,15 +44,4 @@ test.each([
   ['the writes and the creation', 110n, [write('create'), set(0, 110), set(1, 120), set(2, 130)], 'own'],
 ])('since 100 and without an earlier state, a journal with %s', (_name, ctime, writes, share) => {
   expect(matchOwnWritesSince(100, { ...at(3), ctime } as Stat, writes).share).toBe(share);
-});
-
-test.each<[TransferZnodeResult['action'], TransferZnodeResult['differences'], Partial<Stat> | null, boolean]>([
-  ['change', ['data'], { mtime: 99n }, true],
-  ['change', ['data'], { mtime: 100n }, false],
-  ['change', ['data', 'acl'], { mtime: 99n }, false],
-  ['create', [], { mtime: 99n, aversion: 0 }, true],
-  ['create', [], { mtime: 99n, aversion: 1 }, false],
-  ['remove', [], null, false],
-])('a %s of %j with the stat %o is earlier than 100: %s', (action, differences, b, isEarlier) => {
-  expect(isEarlierChange({ action, differences, stats: { a: null, b: b as Stat | null } }, 100)).toBe(isEarlier);
 });

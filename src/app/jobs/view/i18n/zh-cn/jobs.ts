@@ -155,6 +155,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     equalsSign: 'zkui 格式不支持包含 = 的路径',
     notText: '二进制数据',
     lineEnds: 'zkui 格式会改变数据中的换行符',
+    placeholder: '脱敏的导出文件中没有它的真实值',
     redactedValue: '数据与 zkui 隐藏敏感值时使用的占位符相同',
     rootData: '导出的根节点没有对应的键，无法保存其数据',
     invalidKey: '该路径无法用作此格式的键',

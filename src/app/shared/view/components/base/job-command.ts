@@ -64,7 +64,7 @@ const COMPARE_RULES: FieldRules<JobSpec<'compare'>> = {
   a: FORMATTED,
   b: FORMATTED,
   counters: MUST_BE_OFF,
-  listsStats: IRRELEVANT,
+  past: IRRELEVANT,
   exclude: MUST_BE_UNSET,
 };
 
@@ -105,6 +105,7 @@ const FILE_RULES: FieldRules<Extract<TransferSourceOrTarget, { kind: 'file' }>> 
   edited: MUST_BE_OFF,
   config: MUST_BE_UNSET,
   snapshot: IRRELEVANT,
+  isPast: IRRELEVANT,
   at: MUST_BE_UNSET,
 };
 
