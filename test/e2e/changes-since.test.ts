@@ -1,6 +1,5 @@
 /** Tests the changes of a subtree in History with each kind of evidence, on an Apache server that another client changes. */
 
-import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
@@ -339,6 +338,60 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await getDifferenceRow(page, 'n2').waitFor();
   });
 
+  test('the live stats add rows that cannot be ticked, and Select all leaves out an earlier setting', async () => {
+    const { other } = suite;
+    await createConfig('/facts');
+    await other.create('/facts/db.yaml', 'a: 1\nb: 1\n');
+    await other.create('/facts/providers');
+    await other.create('/facts/providers/p1', '', { ephemeral: true });
+    const { page, app } = await suite.open();
+    const api = await app.api();
+    await takeSnapshot(api, '/facts');
+    await ui.navigateToNode(page, '/facts');
+    await openHistory(page, '/facts');
+    await enterTime(page, await markTime());
+    await getView(page).getByText('Not compared: ephemeral znodes.').waitFor();
+    await captureScreenshotVariants(app, page, 'changes-all-clear');
+
+    await other.set('/facts/flag', 'fixed');
+    await other.set('/facts/db.yaml', 'a: 2\nb: 1\n');
+    await other.set('/facts/app.yaml', 'pool:\n  size: 2\ntimeout: 5\n');
+    await other.create('/facts/young');
+    const sinceMs = await markTime();
+    await other.set('/facts/app.yaml', 'pool:\n  size: 2\ntimeout: 9\n');
+    await takeSnapshot(api, '/facts');
+    await other.set('/facts/flag', 'on');
+    await other.set('/facts/db.yaml', 'a: 2\nb: 2\n');
+    await other.delete('/facts/providers/p1');
+    await other.delete('/facts/young');
+    await other.setAcl('/facts/locked', [{ perms: 31, scheme: 'digest', id: 'owner:hash' }]);
+
+    await enterTime(page, sinceMs);
+    const rows = {
+      young: 'Deleted',
+      flag: 'Written, earlier value unknown',
+      providers: 'Children were deleted',
+      locked: 'ACL changed, no longer readable',
+      'db.yaml': '1 setting',
+      'pool.size': ' – ',
+    };
+    for (const [name, text] of Object.entries(rows)) await getDifferenceRow(page, name).getByText(text).waitFor();
+    await getDifferenceRow(page, 'flag').getByText(rows.flag).click();
+    await captureScreenshotVariants(app, page, 'changes-facts');
+
+    await page.getByRole('checkbox', { name: 'Select all differences' }).click();
+    await getView(page)
+      .getByRole('button', { name: 'Restore 2 znodes', exact: true })
+      .or(getView(page).getByRole('button', { name: /^Restore 3 settings/ }))
+      .click();
+    await ui.retryUntilPasses(async () => expect(await readText('/facts/db.yaml')).toBe('a: 2\nb: 1\n'));
+    expect(await readText('/facts/app.yaml')).toBe(OLD_YAML);
+
+    await getDifferenceRow(page, 'flag').getByText(rows.flag).click();
+    await getView(page).getByRole('button', { name: 'Show versions' }).click();
+    await page.getByRole('list', { name: 'Versions of this znode' }).getByText('fixed').first().waitFor();
+  });
+
   test('without ADMIN, the version of an ACL tells whether its hidden hashes were changed', async () => {
     const toAcl = (hash: string) => [
       { ...OPEN, perms: 3 },
@@ -454,8 +507,6 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await takeSnapshot(api, '/');
     const afterSnapshotMs = await markTime();
     await backUp(api, { kind: 'export', subtree: path });
-    const stale = createTemporaryDirectory();
-    cpSync(suite.server.dataDir, stale, { recursive: true });
     const sinceMs = await markTime();
     const { differences, written } = await changeRandomly('/random/tree', 157);
     expect(new Set(Object.values(differences))).toEqual(new Set(['create', 'remove', 'data', 'acl', 'data,acl']));
@@ -465,9 +516,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     expect(changes.map((each) => each.path).sort()).toEqual([path, ...written.map((name) => `${path}/${name}`)].sort());
 
     const { evidence: snapshot } = await find(afterSnapshotMs);
-    for (const file of [stale, OTHER_ENSEMBLE]) await api.call('connections.openFile', { file });
+    await api.call('connections.openFile', { file: OTHER_ENSEMBLE });
     const { evidence: exported, skipped } = await find(sinceMs);
-    expect(skipped.map(({ kind }) => kind)).toEqual(['gap', 'unproven']);
+    expect(skipped.map(({ kind }) => kind)).toEqual(['unproven']);
 
     await api.call('connections.openFile', { file: suite.server.configFile });
     const { evidence: logs } = await find(sinceMs);

@@ -31,7 +31,7 @@ const { state } = walk;
 const answer = shallowRef<LiveAnswer | null>(null);
 const rows = computed(() => answer.value?.rows ?? null);
 const active = ref<number>(-1);
-void scanLiveChanges(walk, path, sinceMs).then((found) => (answer.value = found));
+void scanLiveChanges(walk, { path, sinceMs }, (found) => (answer.value = found));
 onBeforeUnmount(() => walk.stop());
 
 function describeStat({ change, stat, mayHaveLostChildren }: LiveChange): string[] {

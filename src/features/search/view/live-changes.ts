@@ -33,11 +33,7 @@ interface LiveEvidence {
   readonly deleted: ReadonlyMap<string, DeletedZnode>;
 }
 
-export function listLiveRows(
-  root: string,
-  sinceMs: number,
-  { changes, authors, deleted }: LiveEvidence,
-): LiveChangeRow[] {
+function listLiveRows(root: string, sinceMs: number, { changes, authors, deleted }: LiveEvidence): LiveChangeRow[] {
   const byPath = new Map(changes.map((change) => [toRelativePath(root, change.path), change]));
   const aclChanges = listAclChanges(authors, sinceMs);
   const paths = [...new Set([...byPath.keys(), ...deleted.keys(), ...aclChanges])].sort(comparePathsNaturally);
@@ -67,24 +63,27 @@ export function listLiveRows(
   });
 }
 
-/** Returns null if the scan was stopped or has failed. */
-export function scanLiveChanges(walk: ScanController, path: string, sinceMs: number): Promise<LiveAnswer | null> {
-  return walk.run(null, async (params, signal) => {
+/** @param onAnswer Gets the rows of the stats first, because the other sources may have to read files. */
+export async function scanLiveChanges(
+  walk: ScanController,
+  { path, sinceMs }: { readonly path: string; readonly sinceMs: number },
+  onAnswer: (answer: LiveAnswer) => void,
+): Promise<void> {
+  await walk.run(null, async (params, signal) => {
     const scanned = await getBackend()
       .call('search.listChanges', { ...params, path, sinceMs }, { signal })
       .catch((error: unknown) => {
         if (toUiFailure(error).code !== 'NoNode') throw error;
         return null;
       });
-
-    const request = { connectionId: params.connectionId, path, sinceMs };
-    const [authors, deleted] = await Promise.all([
-      listChangeAuthors(request, signal),
-      listDeletedZnodes(request, null, [], signal),
-    ]);
+    const changes = scanned?.changes ?? [];
     if (scanned !== null) walk.state.counts = scanned.counts;
 
-    const rows = listLiveRows(path, sinceMs, { changes: scanned?.changes ?? [], authors, deleted });
-    return { rows, isRootMissing: scanned === null };
+    const report = (authors: ChangeAuthors, deleted: LiveEvidence['deleted']): void =>
+      onAnswer({ rows: listLiveRows(path, sinceMs, { changes, authors, deleted }), isRootMissing: scanned === null });
+    if (changes.length > 0) report({ own: new Map(), logged: new Map() }, new Map());
+
+    const request = { connectionId: params.connectionId, path, sinceMs };
+    report(...(await Promise.all([listChangeAuthors(request, signal), listDeletedZnodes(request, null, [], signal)])));
   });
 }

@@ -12,6 +12,8 @@ import { subtreeMeasurers } from './open-changes.ts';
 /** Each is a time as a user would type it. */
 export const TIME_PRESETS = ['10min', '1h', 'yesterday', '7d'] as const;
 
+const MAX_TRIED_SOURCES = 3;
+
 export interface ChosenTime {
   /** A typed time, which each refresh resolves again, or an exact one. */
   readonly time: string | number;
@@ -84,7 +86,12 @@ export function useChangesPlan(connectionId: string, path: string) {
   function skipEvidence(kind: SkippedEvidence['kind']): void {
     if (!plan.value?.evidence) return;
     const { evidence, sinceMs, unusable } = plan.value;
-    loadPlan(sinceMs, [...unusable, { pointId: evidence.pointId, note: { kind, origin: evidence.origin } }]);
+    const note = { kind, origin: evidence.origin };
+
+    // A znode that did not exist then is missing from each of 200 older snapshots too.
+    if (kind === 'absent' || unusable.length + 1 === MAX_TRIED_SOURCES)
+      plan.value = { ...plan.value, evidence: null, skipped: [...plan.value.skipped, note] };
+    else loadPlan(sinceMs, [...unusable, { pointId: evidence.pointId, note }]);
   }
 
   return { since, plan, failure, busy, needsConsent, accept, choose, refresh, skipEvidence };
