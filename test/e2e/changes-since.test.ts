@@ -284,9 +284,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await using otherEnsemble = await startApacheStandalone({ config: { forceSync: 'no' } });
     await createConfig('/sourced');
     const folder = createTemporaryDirectory();
-    const [unproven, foreign] = [join(folder, 'tree'), join(folder, 'foreign.jsonl')];
+    const [unproven, foreign] = [join(folder, 'tree.txt'), join(folder, 'foreign.jsonl')];
     const run = (...args: string[]) => spawnCli(folder, args).ended;
-    await run('export', suite.server.connectString, '/sourced', '-o', unproven, '--format', 'dir');
+    await run('export', suite.server.connectString, '/sourced', '-o', unproven, '--format', 'zkui');
     await run('import', unproven, otherEnsemble.connectString, '/sourced');
     await run('export', otherEnsemble.connectString, '/sourced', '-o', foreign);
     await suite.other.set('/sourced/flag', 'off');
@@ -369,7 +369,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
 
     await openHistory(page, '/grown');
     await choosePoint(page, /^Snapshot/);
-    await getSubtreeChanges(page).getByText('This reads 4 znodes with values').waitFor();
+    await getSubtreeChanges(page).getByText('This subtree has 2.1 MB of values').waitFor();
     await captureScreenshot(page, 'changes-cost');
     await getSubtreeChanges(page).getByRole('button', { name: 'Show changes' }).click();
     await getDifferenceRow(page, 'n2').waitFor();

@@ -24,6 +24,13 @@ export interface ChosenTime {
 /** The sources that have turned out to be unusable, and why. */
 type Unusable = readonly { readonly pointId: string; readonly note: SkippedEvidence }[];
 
+interface CostedPlan extends ChangesPlan {
+  readonly costs: readonly string[];
+  /** The size of the live values, if it was measured. */
+  readonly valueBytes: number | null;
+  readonly unusable: Unusable;
+}
+
 export function findTimeProblem(text: string): 'invalid' | 'future' | null {
   const atMs = resolveTime(text);
   if (atMs === null) return 'invalid';
@@ -38,13 +45,7 @@ export type ChangesPlanState = ReturnType<typeof useChangesPlan>;
 /** Nothing is read until a time is chosen. */
 export function useChangesPlan(connectionId: string, path: string) {
   const connections = useConnectionsStore();
-  const {
-    result: plan,
-    failure,
-    busy,
-    load,
-    clear,
-  } = useRequest<ChangesPlan & { costs: string[]; unusable: Unusable }>();
+  const { result: plan, failure, busy, load, clear } = useRequest<CostedPlan>();
   const since = shallowRef<ChosenTime | null>(null);
   /** A cost is accepted once for each tab, so that trying another time asks no further question. */
   const acceptedCosts = shallowReactive(new Set<string>());
@@ -64,8 +65,15 @@ export function useChangesPlan(connectionId: string, path: string) {
     clear();
     void load(async (signal) => {
       const planned = await planChanges({ connectionId, path, sinceMs, ...choice }, signal);
-      const costs = await listCosts(planned, isProduction, () => measureValues(signal));
-      return { ...planned, skipped: [...planned.skipped, ...unusable.map(({ note }) => note)], costs, unusable };
+      let valueBytes: number | null = null;
+      const costs = await listCosts(planned, isProduction, async () => (valueBytes = await measureValues(signal)));
+      return {
+        ...planned,
+        skipped: [...planned.skipped, ...unusable.map(({ note }) => note)],
+        costs,
+        valueBytes,
+        unusable,
+      };
     });
   }
 

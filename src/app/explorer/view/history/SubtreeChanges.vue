@@ -18,12 +18,14 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
+import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { unlockBackupSlot } from '#app/znodes/view/extensions.ts';
 
 const { state } = defineProps<{ connectionId: string; path: string; state: ChangesPlanState; hasPoints: boolean }>();
 const emit = defineEmits<{ choose: [atMs: number]; addSource: [] }>();
 const { t } = useText();
+const { bytes } = useFormat();
 const toRegionLabel = useRegionLabel();
 const { since, plan, failure, busy, needsConsent, accept, refresh, skipEvidence } = state;
 </script>
@@ -65,7 +67,13 @@ const { since, plan, failure, busy, needsConsent, accept, refresh, skipEvidence 
         }}</Button>
         <Button v-if="!isViewer()" size="small" @click="emit('addSource')">{{ t('timeline.source.add') }}</Button>
       </NoticeBar>
-      <EmptyState v-if="needsConsent" class="placeholder cost" :icon="FileClock" :text="describeCost(plan)">
+      <EmptyState
+        v-if="needsConsent"
+        class="placeholder cost"
+        :icon="FileClock"
+        :title="plan.valueBytes ? t('timeline.valueSize', { size: bytes(plan.valueBytes) }) : undefined"
+        :text="describeCost(plan)"
+      >
         <Button variant="primary" @click="accept">{{ t('changesSince.show') }}</Button>
       </EmptyState>
       <ChangesComparison

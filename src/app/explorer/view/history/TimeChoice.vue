@@ -1,7 +1,10 @@
 <script setup lang="ts">
 /** Offers a few common times, and a field for any other. */
+import { ChevronDown } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import { findTimeProblem, TIME_PRESETS } from '#app/compare/view/changes/use-changes-plan.ts';
+import Button from '#app/shared/view/components/base/Button.vue';
+import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -15,6 +18,14 @@ const typed = ref<string>('');
 const problem = ref<ReturnType<typeof findTimeProblem>>(null);
 const presets = computed(() =>
   TIME_PRESETS.map((value) => ({ value: value as string, label: t(`changesSince.presets.${value}`) })),
+);
+const presetMenu = computed(() =>
+  presets.value.map(({ value, label }) => ({
+    id: value,
+    label,
+    checked: value === time,
+    run: () => emit('choose', value),
+  })),
 );
 
 watch(typed, () => (problem.value = null));
@@ -38,6 +49,13 @@ function applyTyped(): void {
     :options="presets"
     @update:model-value="emit('choose', $event)"
   />
+  <span class="preset-menu">
+    <DropdownMenu :items="presetMenu">
+      <Button size="small" :icon="ChevronDown">{{
+        presetMenu.find(({ checked }) => checked)?.label ?? t('changesSince.since')
+      }}</Button>
+    </DropdownMenu>
+  </span>
   <TextField
     v-model="typed"
     class="time"
@@ -68,9 +86,18 @@ function applyTyped(): void {
   text-align: end;
 }
 
+.preset-menu {
+  display: none;
+}
+
+/* The controls stay on one line, which leaves the height to the rows. */
 @container history (width < 720px) {
   .presets {
-    margin-inline-start: 0;
+    display: none;
+  }
+
+  .preset-menu {
+    display: flex;
   }
 
   .time {

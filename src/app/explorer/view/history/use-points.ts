@@ -26,7 +26,9 @@ export function usePoints(tab: ZnodeTab) {
   useOtherProcesses();
   runWhileOnScreen(state.reload, state.cancel);
 
-  const polls = useIntervalFn(() => state.isLoading.value || document.hidden || state.reload(), POLL_INTERVAL_MS, { immediate: false });
+  const polls = useIntervalFn(() => state.isLoading.value || document.hidden || state.reload(), POLL_INTERVAL_MS, {
+    immediate: false,
+  });
   runWhileOnScreen(polls.resume, polls.pause);
 
   const sourceChanges = ref<number>(0);

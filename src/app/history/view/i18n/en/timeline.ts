@@ -8,6 +8,7 @@ export const timelineMessages = {
     withoutPoints: 'Choose a time. To see and restore old values, add an export or a data directory as a source.',
     viewer: 'Choose a time to list the znodes that were created or modified after it.',
   },
+  valueSize: 'This subtree has {size} of values',
   strip: {
     label: 'Points in time',
     none: 'No snapshot, export or backup of this znode yet',

@@ -11,6 +11,7 @@ export const timelineMessages: TranslationOf<typeof enTimeline> = {
     withoutPoints: '请选择一个时间。要查看并恢复旧值，请添加导出文件或数据目录作为来源。',
     viewer: '选择一个时间，列出此后创建或修改的节点。',
   },
+  valueSize: '此子树的值共 {size}',
   strip: {
     label: '时间点',
     none: '此节点还没有快照、导出文件或备份',
