@@ -284,7 +284,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await using otherEnsemble = await startApacheStandalone({ config: { forceSync: 'no' } });
     await createConfig('/sourced');
     const folder = createTemporaryDirectory();
-    const [unproven, foreign] = [join(folder, 'tree.txt'), join(folder, 'foreign.jsonl')];
+    const unproven = join(folder, 'tree.txt');
+    const foreign = join(folder, 'foreign.jsonl');
     const run = (...args: string[]) => spawnCli(folder, args).ended;
     await run('export', suite.server.connectString, '/sourced', '-o', unproven, '--format', 'zkui');
     await run('import', unproven, otherEnsemble.connectString, '/sourced');

@@ -25,7 +25,8 @@ function formatPointName({ kind, origin: { name } }: HistoryPoint): string {
 }
 
 function formatRange(fromMs: number, toMs: number, formatTime: (atMs: number) => string): string {
-  const [from, to] = [formatTime(fromMs), formatTime(toMs)];
+  const from = formatTime(fromMs);
+  const to = formatTime(toMs);
   return from === to ? from : t('timeline.strip.range', { from, to });
 }
 
