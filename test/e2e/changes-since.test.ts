@@ -9,6 +9,7 @@ import type { BackendApiClient } from '#app/shared/view/api/api-client.ts';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { startApacheStandalone } from '../support/apache.ts';
+import { startKazoo } from '../support/kazoo.ts';
 import { pickFreePort } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
@@ -288,7 +289,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     const foreign = join(folder, 'foreign.jsonl');
     const run = (...args: string[]) => spawnCli(folder, args).ended;
     await run('export', suite.server.connectString, '/sourced', '-o', unproven, '--format', 'zkui');
-    await run('import', unproven, otherEnsemble.connectString, '/sourced');
+    await using foreignClient = await startKazoo(otherEnsemble.connectString);
+    await foreignClient.create('/sourced/flag', 'foreign', { makepath: true });
     await run('export', otherEnsemble.connectString, '/sourced', '-o', foreign);
     await suite.other.set('/sourced/flag', 'off');
     const { page, app } = await suite.open();
@@ -314,7 +316,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await dialog.getByText('This file is from another ensemble').waitFor();
     expect(await getTimeStrip(page).getByText('foreign').count()).toBe(0);
     await dialog.getByRole('button', { name: 'Open in Compare' }).click();
-    await getJobTab(page, 'Compare').getByText('1 difference', { exact: true }).waitFor();
+    await getJobTab(page, 'Compare').getByText('6 differences', { exact: true }).waitFor();
   });
 
   test('History opens without a request, keeps its ticks, and restores a deleted root', async () => {
