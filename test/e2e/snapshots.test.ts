@@ -289,7 +289,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     const { id } = await api.call('profiles.save', { ...PROFILE_DEFAULTS, ...us, id: null, auth: [] });
     const { connectionId } = await api.call('connections.open', { profileId: id });
     expect(await api.call('snapshots.listOwn', { connectionId })).toEqual([]);
-    await page.locator('[data-connection-tab]').last().click();
+    await page.locator('[data-connection-tab]').nth(2).click();
     await openBackups(page);
     await runAction(page, 'second', 'Delete…');
     await page.getByRole('button', { name: 'Delete snapshot' }).click();

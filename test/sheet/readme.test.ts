@@ -131,7 +131,7 @@ test('history', async () => {
   await page.setViewportSize({ ...WINDOW, height: HISTORY_WINDOW_HEIGHT_PX });
   await openHistory(page, '/config');
   await choosePoint(page, 'release-4.2');
-  await toggleReviewRow(page, 'database.properties');
+  await toggleReviewRow(page, 'db.pool.max');
   await getRestoreButton(page).click({ trial: true });
   await waitForText('max', getSubtreeChanges(page).locator('.view-lines'));
   await page.mouse.move(0, 0);

@@ -41,7 +41,7 @@ watch(
 );
 const notify = (text: string): void => toasts.show(text, 'info', undefined, connectionId);
 
-async function step(back: boolean): Promise<void> {
+async function step(back: boolean): Promise<unknown> {
   if (state.moving !== null) return;
   const path = workbench.activePath(connectionId);
   const { zxid } = source;

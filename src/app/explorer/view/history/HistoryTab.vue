@@ -94,12 +94,13 @@ const pointMenu = computed(() => {
 <template>
   <div class="history-tab">
     <NodeTabToolbar v-if="known">
-      <Button size="small" variant="ghost" :icon="FilePlus" @click="isAddingSource = true">{{
+      <Button class="tool" size="small" variant="ghost" :icon="FilePlus" @click="isAddingSource = true">{{
         t('timeline.source.add')
       }}</Button>
       <Button
         v-for="{ label, icon, run } in historyButtonExtensions.items"
         :key="label"
+        class="tool"
         size="small"
         variant="ghost"
         :icon="icon"
@@ -184,5 +185,12 @@ const pointMenu = computed(() => {
 .answer {
   flex: 1 1 0;
   min-height: 0;
+}
+
+/* Without their icons, the buttons still fit on one line. */
+@container znode (width < 480px) {
+  .tool :deep(.icon) {
+    display: none;
+  }
 }
 </style>
