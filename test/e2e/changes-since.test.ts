@@ -350,7 +350,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await ui.navigateToNode(page, '/facts');
     await openHistory(page, '/facts');
     await enterTime(page, await markTime());
-    await getView(page).getByText('Not compared: ephemeral znodes.').waitFor();
+    await getSubtreeChanges(page).getByText('Not compared: ephemeral znodes.').waitFor();
     await captureScreenshotVariants(app, page, 'changes-all-clear');
 
     await other.set('/facts/flag', 'fixed');
@@ -380,15 +380,15 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await captureScreenshotVariants(app, page, 'changes-facts');
 
     await page.getByRole('checkbox', { name: 'Select all differences' }).click();
-    await getView(page)
+    await getSubtreeChanges(page)
       .getByRole('button', { name: 'Restore 2 znodes', exact: true })
-      .or(getView(page).getByRole('button', { name: /^Restore 3 settings/ }))
+      .or(getSubtreeChanges(page).getByRole('button', { name: /^Restore 3 settings/ }))
       .click();
     await ui.retryUntilPasses(async () => expect(await readText('/facts/db.yaml')).toBe('a: 2\nb: 1\n'));
     expect(await readText('/facts/app.yaml')).toBe(OLD_YAML);
 
     await getDifferenceRow(page, 'flag').getByText(rows.flag).click();
-    await getView(page).getByRole('button', { name: 'Show versions' }).click();
+    await getSubtreeChanges(page).getByRole('button', { name: 'Show versions' }).click();
     await page.getByRole('list', { name: 'Versions of this znode' }).getByText('fixed').first().waitFor();
   });
 
