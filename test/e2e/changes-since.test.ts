@@ -380,13 +380,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await captureScreenshotVariants(app, page, 'changes-facts');
 
     await page.getByRole('checkbox', { name: 'Select all differences' }).click();
-    await getSubtreeChanges(page)
-      .getByRole('button', { name: 'Restore 2 znodes', exact: true })
-      .or(getSubtreeChanges(page).getByRole('button', { name: /^Restore 3 settings/ }))
-      .click();
+    await getRestoreButton(page).click();
     await ui.retryUntilPasses(async () => expect(await readText('/facts/db.yaml')).toBe('a: 2\nb: 1\n'));
     expect(await readText('/facts/app.yaml')).toBe(OLD_YAML);
 
+    await getDifferenceRow(page, 'db.yaml').getByText(rows.flag).waitFor();
     await getDifferenceRow(page, 'flag').getByText(rows.flag).click();
     await getSubtreeChanges(page).getByRole('button', { name: 'Show versions' }).click();
     await page.getByRole('list', { name: 'Versions of this znode' }).getByText('fixed').first().waitFor();

@@ -100,7 +100,8 @@ function createRandomWriter({ app, znode }: OpenedApp, root: string, seed: numbe
   let calls = 0;
 
   async function write(name: string): Promise<void> {
-    const [path, shownPath] = [`${root}/${name}`, `${znode.path}/${name}`];
+    const path = `${root}/${name}`;
+    const shownPath = `${znode.path}/${name}`;
     const old = state.get(name);
     const data = `a: ${pick([1, 2])}\nb: ${pick([1, 2])}\n`;
     const hasChildren = [...state.keys()].some((each) => getRelativeParent(each) === name);

@@ -73,7 +73,8 @@ export class PastComparison {
 
   /** Returns the result for a pair, which must be passed in traversal order. A `held` result comes from `finish`. */
   revise(pair: ZnodeEntryPair, compared: JobNodeResult | null): JobNodeResult | 'held' | null {
-    const [before, now] = [getStat(pair.a), getStat(pair.b)];
+    const before = getStat(pair.a);
+    const now = getStat(pair.b);
     const revised = this.#judge(pair, compared);
     const item = revised && { ...revised, stats: { a: before, b: now } };
 
@@ -122,7 +123,8 @@ export class PastComparison {
     if (getSkipReason(b) === 'unreadable') return this.#judgeUnreadable(pair, item);
     if (!exists(b)) return item && this.#judgeMissing(pair, item);
 
-    const [earlier, live] = [asNodeRecord(a), asNodeRecord(b)];
+    const earlier = asNodeRecord(a);
+    const live = asNodeRecord(b);
     if (live === null || earlier?.kind === 'ephemeral') return toFactResult(pair, this.#listFacts(pair, 'written'));
     if (item === null || earlier === null) return this.#judgeNew(pair, item);
 
@@ -136,7 +138,8 @@ export class PastComparison {
 
   /** Lists what the stats show, unless one of the `differences` shows it already. */
   #listFacts({ a, b }: ZnodeEntryPair, write: PastFact, differences: JobNodeResult['differences'] = []): PastFact[] {
-    const [before, now] = [getStat(a), getStat(b)];
+    const before = getStat(a);
+    const now = getStat(b);
     if (now === null) return [];
 
     const { sinceMs } = this.#options;
@@ -193,7 +196,8 @@ export class PastComparison {
   }
 
   #keepKnownSettings(pair: ZnodeEntryPair, item: JobNodeResult): JobNodeResult {
-    const [before, now] = [getStat(pair.a), getStat(pair.b)];
+    const before = getStat(pair.a);
+    const now = getStat(pair.b);
     const isUnwritten = isOneZnode(before, now) && before?.mzxid === now?.mzxid;
     const settings = isUnwritten ? [] : (item.settings?.filter(isKnownSetting) ?? []);
     if (settings.length === 0) return toResult(pair, 'same');
