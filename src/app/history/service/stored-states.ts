@@ -84,15 +84,18 @@ async function* readSubtree(query: TimelineQuery, state: StoredState): AsyncGene
 async function findZnode(query: TimelineQuery, state: StoredState): Promise<StoredZnode | null> {
   if (state.readZnode !== undefined) return state.readZnode();
 
-  for await (const { path, stat, data, acl, changed, implied } of readSubtree(query, state)) {
-    if (path !== '' || stat === null || implied === true) break;
+  const nodes = readSubtree(query, state);
+  const first = await nodes.next();
+  await nodes.return(undefined);
+  if (first.done === true) return null;
 
-    const isKnown = !state.omits.includes('secrets') || !mayLackSecrets(data);
-    // The ACL of a znode that changed during the export may belong to another stat.
-    const hasAcl = acl !== null && !changed;
-    return { stat, ...(isKnown && { data: asArrayBufferBytesOrNull(data) }), ...(hasAcl && { acl: [...acl] }) };
-  }
-  return null;
+  const { path, stat, data, acl, changed, implied } = first.value;
+  if (path !== '' || stat === null || implied === true) return null;
+
+  const isKnown = !state.omits.includes('secrets') || !mayLackSecrets(data);
+  // The ACL of a znode that changed during the export may belong to another stat.
+  const hasAcl = acl !== null && !changed;
+  return { stat, ...(isKnown && { data: asArrayBufferBytesOrNull(data) }), ...(hasAcl && { acl: [...acl] }) };
 }
 
 /** Whether an older state can only repeat a version that is known with its value. */

@@ -25,10 +25,9 @@ import { PastComparison } from './past-comparison.ts';
 import { toSkippedNodeResult } from './report-skipped.ts';
 import { adaptEntriesToTargetStorage } from './copy-pairs.ts';
 
-export async function runCompareJob(
-  run: TransferJobRun,
-  { a, b, counters = false, compareValues, listsVersions, past }: Extract<JobSpec, { kind: 'compare' }>,
-): Promise<void> {
+type CompareSpec = Extract<JobSpec, { kind: 'compare' }>;
+
+async function openSides(run: TransferJobRun, { a, b, past }: CompareSpec): Promise<[OpenedSubtree, OpenedSubtree]> {
   const { acl, ephemerals } = run.options;
   const options = { data: true, acl, ephemerals, ignoresFileExclusions: past !== undefined };
   // A subtree that has been deleted or locked has a past too.
@@ -50,6 +49,13 @@ export async function runCompareJob(
   const [left, right] =
     a.kind === 'live' && b.kind === 'live' ? await waitForBoth(open(a), open(b)) : [await open(a), await open(b)];
   if (past === undefined) [left, right].forEach(assertComparable);
+  return [left, right];
+}
+
+export async function runCompareJob(run: TransferJobRun, spec: CompareSpec): Promise<void> {
+  const { a, b, counters = false, compareValues, listsVersions, past } = spec;
+  const { acl } = run.options;
+  const [left, right] = await openSides(run, spec);
   run.lacksTransactions = [a, b].some((side) => side.kind === 'live' && side.source.lacksTransactions === true);
   await checkExclusions(run, [
     { side: a, opened: left },

@@ -1,4 +1,5 @@
 import { defineFeature, type BackendFeature } from '#app/backend/service/feature.ts';
+import type { SharedBackendServices } from '#app/backend/service/service-graph.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { getErrorMessage } from '#core/base/error-info.ts';
 import { backupCommands, backupEvents } from '../contract.ts';
@@ -7,6 +8,18 @@ import { BACKUP_SERVICE_KEY } from './backup-service-key.ts';
 import { BackupService } from './backup-service.ts';
 import { createBackupSource } from './history-source.ts';
 import type { BackupPlatform, BackupWorkerOptions } from './ports.ts';
+
+function offerToHistory(
+  app: SharedBackendServices,
+  service: BackupService,
+  platform: BackupPlatform | undefined,
+): void {
+  app.hooks.findBackupArchive = (profileId) => service.getArchivePath(profileId);
+  if (platform === undefined) return;
+
+  app.hooks.isArchiveOfStates = (path) => platform.hasOnlyStates(path);
+  app.historySources.set('backups', createBackupSource(service, app.knownFiles));
+}
 
 /** Creates the backup feature. If `platform` is undefined, this host cannot run backups or read archives. */
 export function createBackupFeature(platform: BackupPlatform | undefined): BackendFeature {
@@ -17,11 +30,7 @@ export function createBackupFeature(platform: BackupPlatform | undefined): Backe
       const service = new BackupService(app, platform);
       const { tasks } = service;
       app.registry.provide(BACKUP_SERVICE_KEY, service);
-      app.hooks.findBackupArchive = (profileId) => service.getArchivePath(profileId);
-      if (platform !== undefined) {
-        app.hooks.isArchiveOfStates = (path) => platform.hasOnlyStates(path);
-        app.historySources.set('backups', createBackupSource(service, app.knownFiles));
-      }
+      offerToHistory(app, service, platform);
       const logFailure = (error: unknown): void => app.ports.logger.log('warn', getErrorMessage(error));
       service.resume().catch(logFailure);
       app.profiles.changed.on(({ before, now }) => {
