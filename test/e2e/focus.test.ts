@@ -125,6 +125,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     await retryUntilPasses(async () => expect(await field.inputValue()).toBe('订单'));
   });
 
+  test('a view that loads late leaves the focus in the command box', async () => {
+    const { page } = await suite.open();
+    await getTreeRow(page, '/zookeeper').waitFor();
+    const loadSearch = await holdSearchView(page);
+    await type(page, '{Mod+Shift+f}{F1}the');
+    await loadSearch();
+    await type(page, 'me');
+    expect(await getPathField(page).inputValue()).toBe('>theme');
+  });
+
   test('after the write period ends in a review, Enter does not allow writes, and typing continues', async () => {
     const { page, app, expectValues } = await open('/expiry', 'production', true);
     const api = await app.api();

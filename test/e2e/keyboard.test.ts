@@ -208,7 +208,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the keybo
     expect(await readLayout()).toEqual(layout);
 
     const bars = page.locator(
-      'header.top, .tree-toolbar, .tab-bar, .node-header, .node-view .end, .node-view .view-footer',
+      'header.top, .tree-toolbar, .tab-bar, .node-header .toolbar, .node-view .end, .node-view .view-footer',
     );
     for (const subTab of ['Data', 'Children', 'ACL']) {
       await selectNodeTab(page, subTab);

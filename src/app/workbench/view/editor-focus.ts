@@ -70,8 +70,12 @@ export function trackFocusChange(scope = '.view :not(.node-view *)'): () => bool
   };
 }
 
-/** Whether typed keys are being held. A view must not take the focus then; its `data-main-field` receives them. */
-export const isTypingAhead = (): boolean => document.activeElement?.matches('.type-ahead *') === true;
+/**
+ * Whether a view that has just loaded must leave the focus alone: the user is in the command box, or typed keys are
+ * being held, which the view's `data-main-field` then receives.
+ */
+export const isTypingAhead = (): boolean =>
+  document.activeElement?.matches('.type-ahead *, .navigation input') === true;
 
 /** Whether a value editor has the keyboard focus. */
 export const isEditingValue = (): boolean =>

@@ -2,6 +2,7 @@
 /** The console panel. It shows earlier commands and their output, followed by the prompt. */
 import { Square } from '@lucide/vue';
 import { inject, onMounted, useTemplateRef, watch } from 'vue';
+import { isTypingAhead } from '#app/workbench/view/editor-focus.ts';
 import { PANEL_AUTOFOCUS_KEY } from '#app/workbench/view/panel-actions.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -54,7 +55,7 @@ function focus(): void {
 
 onMounted(() => {
   scrollToEnd();
-  if (autofocus?.value === false) return;
+  if (autofocus?.value === false || isTypingAhead()) return;
   // Do not take the focus while the user moves through the panel's tabs with the arrow keys.
   requestAnimationFrame(
     () => document.activeElement?.matches('.panel-area [role=tab]:focus-visible') || input.value?.focus(),
