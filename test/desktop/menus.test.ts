@@ -235,7 +235,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await session.screenshot('manual');
     await dialog.getByRole('button', { name: 'Back' }).click();
     await dialog.getByRole('link', { name: 'Create, edit, rename or delete a znode' }).click();
-    await dialog.getByRole('link', { name: 'the ACL of its nearest ancestor' }).click();
+    await dialog.getByRole('link', { name: "zkCli's default" }).click();
     const heading = dialog.getByRole('heading', { name: 'New znodes' });
     await retryUntilPasses(async () => expect((await heading.boundingBox())?.y).toBeLessThan(700));
     await closeDialog();
