@@ -133,7 +133,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
     await getTreeRow(page, SETTINGS_PATH).click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Find in subtree…' }).waitFor();
     await captureScreenshot(page, 'tables-znode-menu');
-    expect(await page.locator('[role=menuitem]:not([aria-haspopup])').count()).toBeLessThanOrEqual(12);
+    expect(await page.getByRole('menuitem').count()).toBeLessThanOrEqual(15);
+    expect(await page.locator('[role=menuitem][aria-haspopup]').allInnerTexts()).toEqual(['More']);
     await page.keyboard.press('Escape');
   });
 
