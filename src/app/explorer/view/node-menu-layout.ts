@@ -14,7 +14,7 @@ export const NODE_TOOLBAR_COMMANDS: readonly string[] = ['watchNode', 'unwatchNo
 export const CLIPBOARD_COMMANDS: readonly string[] = ['cutNodes', 'copyNodes', 'pasteNodes'];
 
 const EVERYDAY_GROUPS = [
-  ['createChild', 'searchBelow', 'watchNode', 'unwatchNode', 'changesSince', 'nodeHistory', 'snapshotNode'],
+  ['createChild', 'searchBelow', 'watchNode', 'unwatchNode', 'nodeHistory', 'snapshotNode'],
   ['copyData', 'copyPath', 'exportNode', 'importNode'],
   [...CLIPBOARD_COMMANDS, 'renameNode', 'deleteNode'],
 ];

@@ -96,7 +96,6 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
   );
   const findEditedMode = () => childrenModeExtensions.items.find(({ hasEdits }) => hasEdits(connectionId, path))?.id;
   const selectedMode = ref<string>(findEditedMode() ?? savedMode ?? workspace?.childrenMode ?? 'list');
-  const history = useHistoryRequests(connectionId, path, selectedTab);
   const requestedMatch = shallowRef<ValueMatch | null>(null);
 
   function selectTab(tab: NodeViewTab): void {
@@ -150,7 +149,7 @@ export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Re
     childrenMode: selectedMode,
     selectChildrenMode,
     showEdits,
-    ...history,
+    ...useHistoryRequests(connectionId, path, selectedTab),
     requestedMatch,
     endMatchRequest: () => void (requestedMatch.value = null),
   };

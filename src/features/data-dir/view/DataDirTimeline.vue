@@ -41,12 +41,15 @@ watch(
 );
 const notify = (text: string): void => toasts.show(text, 'info', undefined, connectionId);
 
-async function step(back: boolean): Promise<unknown> {
+async function step(back: boolean): Promise<void> {
   if (state.moving !== null) return;
   const path = workbench.activePath(connectionId);
   const { zxid } = source;
-  if (stepUnit.value === 'node')
-    return path === null ? notify(t('dataDir.time.noNode')) : dataDirs.seek(connectionId, { to: 'step', back, path });
+  if (stepUnit.value === 'node') {
+    if (path === null) notify(t('dataDir.time.noNode'));
+    else await dataDirs.seek(connectionId, { to: 'step', back, path });
+    return;
+  }
   if (stepUnit.value === 'minute')
     await dataDirs.seek(connectionId, {
       to: 'time',
