@@ -98,8 +98,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     await page.getByRole('tab', { name: 'Search' }).click();
     await suite.other.set('/jobs/done/3', 'running again');
     await page.keyboard.press('ControlOrMeta+Shift+P');
-    await dialog.getByRole('combobox').fill('Delete');
-    await dialog
+    await page.keyboard.insertText('Delete');
+    await page
       .getByRole('option', { name: /^Delete/ })
       .first()
       .click();

@@ -16,6 +16,7 @@ import {
   openDialog,
   openNode,
   openTab,
+  openView,
   pressKey,
   runCommand,
   selectRadio,
@@ -181,10 +182,11 @@ export const ZNODE_SCREENS: Screens = {
     openNode('/few'),
     runCommand('Take snapshot'),
     openTab('History'),
-    ({ page }) => page.getByText('Restore the whole subtree').click(),
-    ...chooseFromMenu('More actions', 'Rename…'),
+    clickRole('button', /^Snapshot \d/),
+    ...chooseFromMenu('Actions for this point', 'Rename…'),
   ],
-  deleteSnapshot: chooseFromMenu('More actions', 'Delete…'),
+  deleteSnapshot: chooseFromMenu('Actions for this point', 'Delete…'),
+  addSource: [clickButton('Add a source…')],
   move: openDialog('Move subtree to…'),
   massDeletion: [
     ...openDialog('Compare subtree with…'),
@@ -241,7 +243,7 @@ export const HISTORY_SCREENS: Screens = {
     clickButton('Show changes'),
     waitForVisibleText('mine'),
   ],
-  compare: [runCommand('Compare subtrees')],
+  compare: [openView('compare')],
   allConnections: [runCommand('Show start page'), clickButton('Activity'), clickFirstRow],
 };
 

@@ -100,7 +100,7 @@ export const TABLE_SCREENS = {
     steps: [({ page }) => page.getByRole('navigation').getByRole('button', { name: 'Backups' }).click(), waitForRow],
   },
   activity: withDetails(runCommand(text.view.activity.show)),
-  space: { steps: [runCommand(text.search.view.space.show), showTable('largestSubtrees'), showTable('quotas')] },
+  space: { steps: [step.openView('space'), showTable('largestSubtrees'), showTable('quotas')] },
   applications: { steps: [runCommand(text.lenses.view.products.show), waitForRow] },
   dubbo: withDetails(...openProduct('Dubbo')),
   kafka: withDetails(...openProduct('Kafka')),
@@ -162,7 +162,7 @@ export const TABLE_SCREENS = {
   liveChanges: {
     steps: [
       openNode(SETTINGS_PATH),
-      runCommand(text.compare.changesSince),
+      runCommand(text.command.nodeHistory),
       // The ensemble did not exist a week ago, so its logs are no evidence.
       clickRole('radio', '7 days'),
       showTable('liveChanges'),

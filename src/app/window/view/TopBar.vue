@@ -149,6 +149,7 @@ useResizeObserver(stripAndTabs, revealActiveTab);
       :aria-label="t('workbench.home')"
       :aria-current="workbench.shownId === null && !activity.shown ? 'page' : undefined"
       :title="t('workbench.home')"
+      data-command="startPage"
       @click="workbench.show(null)"
     >
       <House :size="15" aria-hidden="true" />
@@ -237,6 +238,7 @@ useResizeObserver(stripAndTabs, revealActiveTab);
       size="small"
       variant="ghost"
       :icon="Plus"
+      data-command="newConnection"
       @click="commands.run('newConnection')"
       >{{ t('command.newConnection') }}</Button
     >
@@ -246,6 +248,7 @@ useResizeObserver(stripAndTabs, revealActiveTab);
       :icon="Plus"
       :label="t('command.newConnection')"
       :keys="commands.getShortcutLabel('newConnection')"
+      data-command="newConnection"
       @click="commands.run('newConnection')"
     />
     <span class="grow" />
@@ -255,6 +258,7 @@ useResizeObserver(stripAndTabs, revealActiveTab);
       :icon="History"
       :label="t('view.activity.name')"
       :pressed="activity.shown"
+      data-command="showActivity"
       @click="activity.show()"
     />
     <DropdownMenu :items="help" align="end">

@@ -3,7 +3,8 @@
  * Only the user's commands may ask, because a tab that appears by itself must not receive what the user is typing.
  */
 
-import { shallowRef } from 'vue';
+import { nextTick, shallowRef, watch } from 'vue';
+import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 
 export interface EditorFocusRequest {
   /** Whether to ignore the request if the user works elsewhere, such as in the tree. */
@@ -69,8 +70,12 @@ export function trackFocusChange(scope = '.view :not(.node-view *)'): () => bool
   };
 }
 
-/** Whether typed keys are being held. A view must not take the focus then; its `data-main-field` receives them. */
-export const isTypingAhead = (): boolean => document.activeElement?.matches('.type-ahead *') === true;
+/**
+ * Whether a view that has just loaded must leave the focus alone: the user is in the command box, or typed keys are
+ * being held, which the view's `data-main-field` then receives.
+ */
+export const isTypingAhead = (): boolean =>
+  document.activeElement?.matches('.type-ahead *, .navigation input') === true;
 
 /** Whether a value editor has the keyboard focus. */
 export const isEditingValue = (): boolean =>
@@ -81,3 +86,20 @@ export const isInTextField = (): boolean =>
   globalThis.document?.activeElement?.matches(
     ':is(input, textarea, [role=textbox]):not([role$=dialog] *, .review *)',
   ) === true;
+
+/** The connection whose tree is to get the focus as soon as it is shown. */
+const treeFocusRequest = shallowRef<string | null>(null);
+
+/** Focuses the tree of a connection that has just been shown, which may not be rendered yet. */
+export const focusTreeOf = (connectionId: string): void => void (treeFocusRequest.value = connectionId);
+
+/** Answers `focusTreeOf` for one tree. A request waits for a password dialog, and never takes the focus from typing. */
+export function useTreeFocusRequest(connectionId: string, focus: () => void): void {
+  const dialogs = useDialogsStore();
+  function answer(): void {
+    if (treeFocusRequest.value !== connectionId || dialogs.isAnyOpen) return;
+    treeFocusRequest.value = null;
+    if (!isInTextField() && !document.activeElement?.closest('[role=menu]')) focus();
+  }
+  watch([treeFocusRequest, () => dialogs.isAnyOpen], () => void nextTick(answer), { immediate: true, flush: 'post' });
+}

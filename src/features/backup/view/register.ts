@@ -2,14 +2,14 @@
 
 import { DatabaseBackup } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
-import { registerCommand, registerNodeCommand } from '#app/shared/view/base/commands.ts';
+import { pointProviders } from '#app/history/view/extensions.ts';
+import { registerCommand } from '#app/shared/view/base/commands.ts';
 import { appStartHooks } from '#app/shared/view/base/start-hooks.ts';
 import { registerView } from '#app/shared/view/base/views.ts';
 import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 import { registerDialog, useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
-import { backupViewOpeners, unlockBackupSlot } from '#app/znodes/view/extensions.ts';
+import { backupViewOpeners, historyButtonExtensions, unlockBackupSlot } from '#app/znodes/view/extensions.ts';
 import { useBackupStore } from './store.ts';
 import { registerMessages } from '#app/shared/view/i18n/messages.ts';
 import { backupMessages } from './i18n/en/backup.ts';
@@ -33,9 +33,6 @@ declare module '#app/shared/view/base/commands.ts' {
   interface FeatureCommands {
     openBackupArchive: true;
   }
-  interface FeatureNodeCommands {
-    keepHistory: true;
-  }
 }
 
 declare module '#app/shared/view/stores/dialogs.ts' {
@@ -58,6 +55,12 @@ registerView('backups', {
 });
 
 backupViewOpeners.add((connectionId) => useWorkbenchStore().openView(connectionId, 'backups'));
+pointProviders.add({
+  getRevision() {
+    const { setupRevision, tasks } = useBackupStore();
+    return `${setupRevision} ${tasks.map(({ isRunning, copiedBytes }) => [isRunning, copiedBytes === null]).join()}`;
+  },
+});
 unlockBackupSlot.add(defineAsyncComponent(() => import('./UnlockArchiveButton.vue')));
 
 const OpenArchiveDialog = defineAsyncComponent(() => import('./OpenArchiveDialog.vue'));
@@ -73,14 +76,9 @@ registerDialog(
   'keepHistory',
   defineAsyncComponent(() => import('./KeepHistoryDialog.vue')),
 );
-registerNodeCommand('keepHistory', {
-  title: 'backup.command.keepHistory',
-  keywords: ['backup', 'audit', 'record', '备份', '审计', '记录'],
+historyButtonExtensions.add({
+  label: 'backup.command.keepHistory',
   icon: DatabaseBackup,
-  menu: 'node:subtree',
-  order: 8,
-  live: true,
-  when: hasCommandTargetZnode,
   run: ({ connectionId, path }) => useDialogsStore().open({ kind: 'keepHistory', connectionId, path }),
 });
 

@@ -5,7 +5,7 @@
  */
 import { Download, Ellipsis, Replace, Trash2 } from '@lucide/vue';
 import { computed, onActivated, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { openChanges } from '#app/compare/view/changes/open-changes.ts';
+import { openHistory } from '#app/compare/view/changes/open-history.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { HistoryOperation } from '#app/history/contract/history.ts';
 import type { SearchHit } from '../contract.ts';
@@ -78,6 +78,7 @@ const { walk } = search;
 const { state } = walk;
 const { waiting, request: runAfterSearch, cancel: cancelWaiting } = useActionAfterSearch(search);
 const field = useTemplateRef<{ focus: () => void }>('field');
+const hitTable = useTemplateRef<{ focus: () => void }>('hitTable');
 const layout = ref<'parents' | 'list'>('parents');
 const selection = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
 /**
@@ -292,7 +293,9 @@ watch(
         :connection-id="connectionId"
         :problem="parsedInput.problem"
         :placeholder="t(scope === 'value' ? 'search.valuePlaceholder' : 'search.placeholder')"
+        :has-results="state.phase !== 'idle' && search.hits.length > 0"
         @start="start()"
+        @enter-results="hitTable?.focus()"
       >
         <SegmentedSwitch v-model="scope" :label="t('search.scope.label')" :options="scopes" @click="focusAfterClick" />
         <ScanControls v-if="access.capabilities.servers || walk.isActive" :walk="walk" />
@@ -332,8 +335,8 @@ watch(
           <FindingRow
             severity="info"
             :title="t('search.missesChanges')"
-            :repair="t('compare.changesSince')"
-            @repair="openChanges(connectionId, searchedRoot)"
+            :repair="t('compare.showHistory')"
+            @repair="openHistory(connectionId, searchedRoot, 'changes')"
           />
         </ul>
         <ul v-if="rawFormatNames">
@@ -362,6 +365,7 @@ watch(
     <template v-else>
       <SearchHitTable
         v-if="search.hits.length > 0"
+        ref="hitTable"
         v-model:selection="selection"
         :connection-id="connectionId"
         :hits="search.hits"

@@ -1,18 +1,21 @@
 /** Adds subtree snapshots to the UI. */
 
-import { Camera, RotateCcw, History } from '@lucide/vue';
+import { Camera } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { storedSideProviders } from '#app/compare/view/extensions.ts';
 import { reviewNoticeSlot, reviewSourceSlot, type ReviewSlotProps } from '#app/compare/view/review/extensions.ts';
+import { pointProviders } from '#app/history/view/extensions.ts';
 import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
-import { registerNodeCommand } from '#app/shared/view/base/commands.ts';
+import { registerNodeCommand, type ZnodeCommandTarget } from '#app/shared/view/base/commands.ts';
 import { registerDialog } from '#app/shared/view/stores/dialogs.ts';
-import { znodeHistorySlot } from '#app/znodes/view/extensions.ts';
+import { historyButtonExtensions } from '#app/znodes/view/extensions.ts';
 import { backupSectionSlot } from '../../backup/view/extensions.ts';
 import { useActivityStore } from '#app/jobs/view/stores/activity.ts';
 import { writeGuards, type WriteScope } from '#app/shared/view/stores/write-guards.ts';
 import type { SubtreeSnapshot } from '../contract.ts';
+import { listPointActions, loadActions } from './point-actions.ts';
 import { describeProgress, findRunningSnapshots } from './running-snapshots.ts';
+import { useSnapshotsStore } from './store.ts';
 import { registerMessages } from '#app/shared/view/i18n/messages.ts';
 import { snapshotsMessages } from './i18n/en/snapshots.ts';
 
@@ -27,14 +30,14 @@ registerMessages('snapshots', snapshotsMessages);
 declare module '#app/shared/view/base/commands.ts' {
   interface FeatureNodeCommands {
     snapshotNode: true;
-    restoreSnapshot: true;
-    showSnapshots: true;
   }
 }
 
 declare module '#app/shared/view/stores/dialogs.ts' {
   interface Dialogs {
     nameSnapshot: { readonly id: string; readonly name: string };
+    deleteSnapshot: { readonly snapshot: SubtreeSnapshot };
+    openExportLocally: { readonly file: string; readonly below: string; readonly path: string };
     openSnapshotLocally: { readonly snapshot: SubtreeSnapshot };
     waitForSnapshot: {
       readonly connectionId: string;
@@ -47,13 +50,20 @@ declare module '#app/shared/view/stores/dialogs.ts' {
 
 const NameSnapshotDialog = defineAsyncComponent(() => import('./NameSnapshotDialog.vue'));
 const WaitForSnapshotDialog = defineAsyncComponent(() => import('./WaitForSnapshotDialog.vue'));
-const loadActions = async () => (await import('./use-snapshot-actions.ts')).useSnapshotActions();
 const when = ({ work: { from } }: ReviewSlotProps): boolean => from.kind === 'file' && from.snapshot !== undefined;
 
 registerDialog('nameSnapshot', NameSnapshotDialog);
 registerDialog(
   'openSnapshotLocally',
   defineAsyncComponent(() => import('./OpenInLocalEnsembleDialog.vue')),
+);
+registerDialog(
+  'deleteSnapshot',
+  defineAsyncComponent(() => import('./DeleteSnapshotDialog.vue')),
+);
+registerDialog(
+  'openExportLocally',
+  defineAsyncComponent(() => import('./OpenExportLocallyDialog.vue')),
 );
 registerDialog('waitForSnapshot', WaitForSnapshotDialog);
 // A snapshot that holds the new value could not undo the change for which the user has taken it.
@@ -65,7 +75,6 @@ writeGuards.add((connectionId, scope, signal) => {
   );
 });
 storedSideProviders.add(async (connectionId, path) => (await loadActions()).listSides(connectionId, path));
-znodeHistorySlot.add(defineAsyncComponent(() => import('./ZnodeSnapshots.vue')));
 backupSectionSlot.add(defineAsyncComponent(() => import('./AllSnapshots.vue')));
 reviewSourceSlot.add(
   defineAsyncComponent(() => import('./SnapshotPicker.vue')),
@@ -76,6 +85,12 @@ reviewNoticeSlot.add(
   { when },
 );
 
+pointProviders.add({ getRevision: () => useSnapshotsStore().all, listActions: listPointActions });
+
+const takeSnapshot = ({ connectionId, path }: ZnodeCommandTarget): void =>
+  void loadActions().then(({ take }) => take(connectionId, path));
+
+historyButtonExtensions.add({ label: 'snapshots.command.snapshotNode', icon: Camera, run: takeSnapshot }, -1);
 registerNodeCommand('snapshotNode', {
   title: 'snapshots.command.snapshotNode',
   keywords: ['checkpoint', 'export', '检查点', '导出'],
@@ -84,32 +99,11 @@ registerNodeCommand('snapshotNode', {
   order: 5,
   live: true,
   when: hasCommandTargetZnode,
-  run: ({ connectionId, path }) => void loadActions().then(({ take }) => take(connectionId, path)),
+  run: takeSnapshot,
   getProgress({ connectionId, path }) {
     const [running] = findRunningSnapshots(connectionId, { znodes: [path] });
     return (
       running && { label: describeProgress(running), run: () => useActivityStore().showJob(running.job?.jobId ?? null) }
     );
   },
-});
-
-registerNodeCommand('restoreSnapshot', {
-  title: 'snapshots.command.restoreSnapshot',
-  keywords: ['revert', '还原'],
-  icon: RotateCcw,
-  menu: 'node:subtree',
-  order: 6,
-  live: true,
-  when: hasCommandTargetZnode,
-  run: ({ connectionId, path }) => void loadActions().then(({ restoreNewest }) => restoreNewest(connectionId, path)),
-});
-registerNodeCommand('showSnapshots', {
-  title: 'snapshots.command.showSnapshots',
-  keywords: ['list', '列表'],
-  icon: History,
-  menu: 'node:subtree',
-  order: 7,
-  live: true,
-  when: hasCommandTargetZnode,
-  run: ({ connectionId, path }) => void loadActions().then(({ showList }) => showList(connectionId, path)),
 });

@@ -19,22 +19,20 @@ import { listAcceptedHazards } from '#core/model/hazards.ts';
 import { toRelativePath } from '#core/model/relative-path.ts';
 import { DEFAULT_LOCAL_ENSEMBLE_OPTIONS, useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
 import type { SubtreeSnapshot } from '../contract.ts';
-import { buildRestoreJob, canRestoreAt, placeSnapshot, toSnapshotSide } from './snapshot-jobs.ts';
+import { buildRestoreJob, canRestoreAt, placeSnapshot, toSnapshotSide, type ExportSide } from './snapshot-jobs.ts';
 import { startingSnapshots } from './running-snapshots.ts';
 import { useSnapshotsStore } from './store.ts';
-import { nodeTabRequest } from '#app/explorer/view/node-tabs.ts';
 
-/** Locates a znode of the snapshot in a connection. Without `path`, that is the snapshot's root. */
-function locate(snapshot: SubtreeSnapshot, connectionId: string, path: string | undefined) {
-  if (path !== undefined) return { below: toRelativePath(snapshot.path, path), to: { connectionId, path } };
+/** Locates the root of a snapshot in a connection. */
+function locate(snapshot: SubtreeSnapshot, connectionId: string) {
   const chroot = useConnectionsStore().byId.get(connectionId)?.chroot ?? '';
   const placed = placeSnapshot(snapshot, chroot);
   return { below: placed.below, to: { connectionId, path: placed.path } };
 }
 
-function restore(snapshot: SubtreeSnapshot, connectionId: string, path?: string): void {
-  const { below, to } = locate(snapshot, connectionId, path);
-  useReviewsStore().open({ work: buildRestoreJob(snapshot, below, to) });
+function restore(snapshot: SubtreeSnapshot, connectionId: string): void {
+  const { below, to } = locate(snapshot, connectionId);
+  useReviewsStore().open({ work: buildRestoreJob(toSnapshotSide(snapshot, below), to) });
 }
 
 /** Lists the connection's own snapshots that have a path, newest first. */
@@ -49,12 +47,6 @@ async function listSides(connectionId: string, path: string) {
     const side = toSnapshotSide(snapshot, toRelativePath(snapshot.path, path));
     return { id: snapshot.id, label: side.snapshot, side };
   });
-}
-
-async function restoreNewest(connectionId: string, path: string): Promise<void> {
-  const [newest] = await listCovering(connectionId, path);
-  if (newest !== undefined) restore(newest, connectionId, path);
-  else useToastsStore().show(useText().t('snapshots.noneCovers', { path }), 'info', undefined, connectionId);
 }
 
 /** A snapshot stays in the background. Its button shows the progress, and a notification gives its result. */
@@ -96,14 +88,8 @@ async function take(connectionId: string, path: string): Promise<void> {
   );
 }
 
-function showList(connectionId: string, path: string): void {
-  useSnapshotsStore().unfoldedPath = path;
-  useWorkbenchStore().openNode(connectionId, path);
-  nodeTabRequest.value = { connectionId, path, tab: 'history' };
-}
-
-async function compare(snapshot: SubtreeSnapshot, connectionId: string, path?: string): Promise<void> {
-  const { below, to } = locate(snapshot, connectionId, path);
+async function compare(snapshot: SubtreeSnapshot, connectionId: string): Promise<void> {
+  const { below, to } = locate(snapshot, connectionId);
   const sides = { a: toSnapshotSide(snapshot, below), b: { kind: 'live', ...to } } as const;
   const job = await useJobsStore().startReadJob({ kind: 'compare', ...sides, acl: true, ephemerals: false }, false);
   useActivityStore().showJob(job.jobId);
@@ -121,8 +107,8 @@ async function save({ id, file: own }: SubtreeSnapshot): Promise<void> {
   useToastsStore().show([t('snapshots.saved', { file: saved }), ...notes].join(t('common.sentences')));
 }
 
-/** Starts an empty local ensemble, and restores the snapshot at the path that it had on its servers. */
-async function openInLocalEnsemble(snapshot: SubtreeSnapshot): Promise<void> {
+/** Starts an empty local ensemble, and restores an export at `path`, which it had on its servers. */
+async function openInLocalEnsemble(from: ExportSide, path: string): Promise<void> {
   const toasts = useToastsStore();
   const toastId = toasts.showSticky(useText().t('snapshots.startingEnsemble'));
   const { profileId } = await useLocalEnsemblesStore()
@@ -132,12 +118,11 @@ async function openInLocalEnsemble(snapshot: SubtreeSnapshot): Promise<void> {
   const { connectionId } = await useConnectionsStore().open(profileId, true);
   useWorkbenchStore().show(connectionId);
 
-  const { path } = placeSnapshot(snapshot, '');
   const parent = getParentPath(path) ?? '/';
   const empty = { kind: 'persistent', data: new Uint8Array(0), acl: null, ttlMs: null } as const;
   if (parent !== '/') await useZnodeOperationsStore().create({ connectionId, path: parent, ...empty, parents: true });
 
-  const work = buildRestoreJob(snapshot, '', { connectionId, path });
+  const work = buildRestoreJob(from, { connectionId, path });
   // The ensemble is new and local, so the snapshot's ACLs open nothing that was protected.
   const accepts = listAcceptedHazards(['--accept-acl']);
   const job = await waitForQuickJob(await useJobsStore().startWriteJob(work, null, null, { accepts }));
@@ -153,17 +138,17 @@ export function useSnapshotActions() {
       void action(...args).catch((thrown: unknown) => useToastsStore().showError(title, thrown));
   return {
     restore,
-    showList,
     listSides,
     take: guard(take, t('snapshots.takeFailed')),
-    restoreNewest: guard(restoreNewest, t('snapshots.listFailed')),
     compare: guard(compare),
     save: guard(save),
     offerLocalEnsemble: (snapshot: SubtreeSnapshot) =>
       useDialogsStore().open({ kind: 'openSnapshotLocally', snapshot }),
     openInLocalEnsemble: guard(openInLocalEnsemble),
     remove: guard(({ id }: SubtreeSnapshot) => useSnapshotsStore().remove(id)),
-    browse: ({ file }: SubtreeSnapshot) => useDialogsStore().open({ kind: 'openFile', file }),
+    offerRemoval: (snapshot: SubtreeSnapshot) => useDialogsStore().open({ kind: 'deleteSnapshot', snapshot }),
+    browse: ({ file, path: root }: SubtreeSnapshot, path?: string) =>
+      useDialogsStore().open({ kind: 'openFile', file, ...(path && { path: `/${toRelativePath(root, path)}` }) }),
     rename: ({ id, name }: SubtreeSnapshot) => useDialogsStore().open({ kind: 'nameSnapshot', id, name }),
   };
 }

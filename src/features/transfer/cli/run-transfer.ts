@@ -50,6 +50,7 @@ import {
   type JobWarningPrinter,
 } from './format-warnings.ts';
 import { toTransferJobOptions, prepareTransferJobSpec } from './job-input.ts';
+import { recordExport } from './record-export.ts';
 import { guardCustomFormats } from './guard-custom-formats.ts';
 import { inferConfigFormats } from './infer-formats.ts';
 import { verifyResumedJob } from './verify-resumed.ts';
@@ -457,6 +458,7 @@ async function reportJobEnd(
     printDenials(ended, options);
     throw ended.failure;
   }
+  if (folder !== null && ended.state === 'done') await recordExport(command, folder.folder, options.dataDirectory);
   const jobResult = await addFailureHints(ended, sides, command);
 
   // Keep the job's folder for --resume only if the job has recorded some progress. Otherwise there is nothing to

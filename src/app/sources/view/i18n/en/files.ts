@@ -15,7 +15,7 @@ export const fileMessages = {
   compare: 'Compare…',
   nodes: '{n} {n|znode|znodes}',
   readOnly: 'Files are read-only. To edit these znodes, copy them to an ensemble.',
-  readInfo: 'Version {version}, modified {time} (read from {file})',
+  readInfo: 'Modified {time} (read from {file})',
   readInfoForeign: 'From {file}',
   redacted: 'Its secrets are placeholders.',
   noStatTitle: 'No Stat fields',
@@ -25,7 +25,6 @@ export const fileMessages = {
   noTarget: 'No writable connection is open. Open a connection first.',
   notThere:
     'This znode does not exist at the selected point in time. The editor still shows its data from the previously selected point in time.',
-  recoverFromLogs: 'Recover from transaction logs…',
   folderHint: 'You can also enter the absolute path of a folder, such as /var/lib/zookeeper.',
   chooseFolder: 'Folder…',
 };

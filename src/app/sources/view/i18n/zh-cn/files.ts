@@ -18,7 +18,7 @@ export const fileMessages: TranslationOf<typeof en> = {
   compare: '比较…',
   nodes: '{n} 个节点',
   readOnly: '文件为只读。如需修改其中的节点，请先将节点复制到集群。',
-  readInfo: '版本 {version}，修改于 {time}，来自 {file}',
+  readInfo: '修改于 {time}，来自 {file}',
   readInfoForeign: '来自 {file}',
   redacted: '其中的敏感信息已替换为占位符。',
   noStatTitle: '没有 Stat 信息',
@@ -27,7 +27,6 @@ export const fileMessages: TranslationOf<typeof en> = {
   noAclsText: '此文件导出时未包含节点的 ACL。',
   noTarget: '没有已打开的可写连接，请先打开一个连接。',
   notThere: '该节点在所选时间点不存在。编辑器中仍是切换时间点之前显示的数据。',
-  recoverFromLogs: '从事务日志恢复…',
   folderHint: '也可以输入文件夹的绝对路径，例如 /var/lib/zookeeper。',
   chooseFolder: '文件夹…',
 };

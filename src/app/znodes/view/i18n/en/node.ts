@@ -9,7 +9,6 @@ export const nodeMessages = {
   toolbar: {
     label: 'Znode toolbar',
     watchNode: 'Watch',
-    snapshots: 'Earlier snapshots',
     snapshotNode: 'Snapshot',
   },
   status: {
@@ -69,8 +68,18 @@ export const nodeMessages = {
     denied: 'no READ permission',
   },
   actions: 'More znode actions',
-  readInfo: 'Version {version}, read at {time} from {server}',
-  newestInfo: 'Version {version}, synced with the leader, read at {time} from {server}',
+  copyData: {
+    data: 'Copied the data of {path}',
+    edit: 'Copied your unsaved edit of {path}',
+    withSecrets: 'The clipboard now has secrets. {what}.',
+    masked: 'Copy masked text',
+    maskedDone: 'Copied the text with its secrets masked',
+    none: 'Nothing was copied, because {path} has no data.',
+    binary: 'Nothing was copied, because {path} has binary data. Use Save to file in its Data tab.',
+    failed: 'Cannot copy the data of {path}',
+  },
+  readInfo: 'Read at {time} from {server}',
+  newestInfo: 'Synced with the leader, read at {time} from {server}',
   newest: {
     done: '{server} is in sync with the leader. {path} is at version {version}.',
     noLeader: 'The server has no quorum, so it cannot sync with a leader. The data on this server may be outdated.',

@@ -11,7 +11,6 @@ export const nodeMessages: TranslationOf<typeof en> = {
   toolbar: {
     label: '节点工具栏',
     watchNode: '监听',
-    snapshots: '已有快照',
     snapshotNode: '快照',
   },
   status: {
@@ -69,8 +68,18 @@ export const nodeMessages: TranslationOf<typeof en> = {
     denied: '没有 READ 权限',
   },
   actions: '更多节点操作',
-  readInfo: '版本 {version}，于 {time} 从 {server} 读取',
-  newestInfo: '版本 {version}，已与 Leader 同步，于 {time} 从 {server} 读取',
+  copyData: {
+    data: '已复制 {path} 的数据',
+    edit: '已复制 {path} 未保存的修改',
+    withSecrets: '剪贴板中现有敏感信息。{what}。',
+    masked: '复制脱敏文本',
+    maskedDone: '已复制脱敏后的文本',
+    none: '{path} 没有数据，未复制任何内容。',
+    binary: '{path} 的数据是二进制的，未复制任何内容。请在其数据标签页中使用“保存到文件”。',
+    failed: '无法复制 {path} 的数据',
+  },
+  readInfo: '于 {time} 从 {server} 读取',
+  newestInfo: '已与 Leader 同步，于 {time} 从 {server} 读取',
   newest: {
     done: '{server} 已与 Leader 同步，{path} 的版本为 {version}。',
     noLeader: '该服务器未加入 Quorum，无法与 Leader 同步，数据可能不是最新的。',
