@@ -136,6 +136,7 @@ describe('diagnostics', () => {
     vi.stubEnv('ZOOSCOPE_PASSPHRASE', 'hush-hush');
     vi.stubEnv('APPIMAGE', '/home/ann/Zooscope.AppImage');
     const text = createHostWindow({
+      getWindow: () => undefined,
       shell: { showItemInFolder: () => undefined },
       logFile: '/home/ann/zooscope.log',
       version: '1.2.3',
