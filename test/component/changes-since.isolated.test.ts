@@ -23,7 +23,7 @@ async function showChanges(count: number, changed: readonly string[], sinceMs: n
   await jobs.waitForEnd((await jobs.startReadJob({ ...a, kind: 'export', ...options }, false)).jobId);
   for (const name of changed) ensemble.put(`/a/${name}`, name);
 
-  const point = { atMs: 0, confirmedMs: 0, file, below: '', bytes: 0, transactions: 0 };
+  const point = { atMs: 0, confirmedMs: 0, file, below: '', bytes: 0, transactions: 0, pointId: file, omits: [] };
   const evidence = { kind: 'point', origin: { kind: 'snapshot' }, ...point } as const;
   await show(() => h(ChangesComparison, { connectionId, path: '/a', sinceMs, evidence }));
 }

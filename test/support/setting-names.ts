@@ -104,13 +104,8 @@ export function listNamedSettings(seed: number, count: number): NamedSetting[] {
   return Array.from({ length: count }).flatMap((_, number) => {
     const path = createPath(random);
     const hasNames = randomIntBelow(random, 3) > 0;
-    const [source, target] = [
-      ['STAGING', 'new'],
-      ['PROD', 'old'],
-    ].map(([value, pool]) => ({
-      ...(build(path, value!, hasNames) as object),
-      pool: pool!,
-    })) as [Tree, Tree];
+    const source: Tree = { ...(build(path, 'STAGING', hasNames) as object), pool: 'new' };
+    const target: Tree = { ...(build(path, 'PROD', hasNames) as object), pool: 'old' };
 
     return Object.entries(LAYOUTS).flatMap(([layout, store]) => {
       const a = store(source);

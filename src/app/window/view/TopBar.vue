@@ -90,13 +90,13 @@ const tabMenu = computed((): MenuItem[] => {
     listActionItems(connection),
     [
       {
-        id: 'beside',
+        id: 'splitEditor',
         label: t('workbench.openToSide'),
         icon: Columns2,
         disabled: workbench.leftId === null || workbench.leftId === connectionId,
         run: () => workbench.showOnRight(connectionId),
       },
-      { id: 'close', label: t('command.closeConnection'), run: () => close(connection) },
+      { id: 'closeConnection', label: t('command.closeConnection'), run: () => close(connection) },
     ],
   ]);
 });
