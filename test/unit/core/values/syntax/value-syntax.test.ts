@@ -117,7 +117,7 @@ describe('a character that only SnakeYAML rejects', () => {
     ['host: db\n\t# note\nport: 8081\n', 'strayTab', 'line 2, column 1: a tab'],
     ['host: db\nport: \x1b8081\n', 'strayControl', 'line 2, column 7: a control character'],
     ['host: db\nport: 8081\0\n', 'strayControl', 'line 2, column 11: a control character'],
-    ['host: db\nport: [:8081]\n', 'strayIndicator', 'line 2, column 8'],
+    ['host: db\nport: [:8081]\n', 'strayIndicator', 'line 2, column 8: an unquoted ? or : between brackets'],
   ])('is reported in %j, which stays readable', async (text, fault, position) => {
     const detail = `invalid YAML at ${position}`;
 
