@@ -27,8 +27,8 @@ interface StopChecksState {
   readonly topology: string;
   /** The lags that existed when the checks were requested and have not ended since. */
   readonly checkedLags: readonly string[];
-  /** Whether a poll has shown a lag that began, or became large, after the checks were requested. */
-  readonly hasNewLag: boolean;
+  /** Whether a lag has begun or grown, or the ensemble has changed, since the checks were requested. */
+  readonly isWithdrawn: boolean;
   /** When `checks` was received, by the browser's clock. */
   readonly checkedAtMs: number;
 }
@@ -61,9 +61,13 @@ function listVoterLags({ servers }: ClusterStatus): string[] {
     });
 }
 
-/** Calls `update` for each change of a connection's ensemble while it has subscribers, and `clear` after the last one. */
+/**
+ * While a connection has subscribers, calls `update` for each poll, and `withdraw` for each sign of a change between two
+ * polls. It calls `clear` after the last subscriber.
+ */
 function createSubscriptions(
   update: (status: ClusterStatus, force: boolean) => Promise<void>,
+  withdraw: (status: ClusterStatus) => void,
   clear: (connectionId: string) => void,
 ) {
   const cluster = useClusterStore();
@@ -72,13 +76,20 @@ function createSubscriptions(
   function follow(connectionId: string): EffectScope {
     const scope = effectScope(true);
     const getPolled = () => cluster.of(connectionId);
-    scope.run(() =>
+    scope.run(() => {
       watch(
-        [() => getPolled().status, () => getPolled().busy, () => summarizeEarlySigns(connectionId)],
+        [() => getPolled().status, () => getPolled().busy],
         ([status, isRefreshing]) => void (status !== null && update(status, isRefreshing)),
         { immediate: true },
-      ),
-    );
+      );
+      watch(
+        () => summarizeEarlySigns(connectionId),
+        () => {
+          const { status } = getPolled();
+          if (status !== null) withdraw(status);
+        },
+      );
+    });
     return scope;
   }
 
@@ -101,7 +112,7 @@ function createSubscriptions(
 export const useStopChecksStore = defineStore('stopChecks', () => {
   const requests = new Map<string, AbortController>();
   const { of, put } = usePerConnectionState<StopChecksState>(
-    { checks: null, failure: null, topology: '', checkedLags: [], hasNewLag: false, checkedAtMs: 0 },
+    { checks: null, failure: null, topology: '', checkedLags: [], isWithdrawn: false, checkedAtMs: 0 },
     clearRequest,
   );
 
@@ -110,21 +121,21 @@ export const useStopChecksStore = defineStore('stopChecks', () => {
     requests.delete(connectionId);
   }
 
-  /** Whether the last verdicts have been withdrawn, because of their age or a new lag. */
+  /** Whether the last verdicts have been withdrawn, because of their age, a new lag or an early sign of a change. */
   function isOutdated(connectionId: string): boolean {
-    const { checks, hasNewLag, checkedAtMs } = of(connectionId);
-    return checks !== null && (hasNewLag || useAppStore().nowMs - checkedAtMs > EXPIRY_MS);
+    const { checks, isWithdrawn, checkedAtMs } = of(connectionId);
+    return isWithdrawn || (checks !== null && useAppStore().nowMs - checkedAtMs > EXPIRY_MS);
   }
 
   /** Runs the checks if `status` shows other roles or members than before, or if `force` is set. */
   async function update(status: ClusterStatus, force: boolean): Promise<void> {
     const { connectionId } = status;
-    const { topology: before, checkedLags, hasNewLag } = of(connectionId);
+    const { topology: before, checkedLags, isWithdrawn } = of(connectionId);
     const topology = summarizeTopology(status);
     const lags = listVoterLags(status);
 
     put(connectionId, {
-      hasNewLag: hasNewLag || lags.some((lag) => !checkedLags.includes(lag)),
+      isWithdrawn: isWithdrawn || lags.some((lag) => !checkedLags.includes(lag)),
       // A lag that has ended is forgotten, so that it counts as new when it returns.
       checkedLags: checkedLags.filter((lag) => lags.includes(lag)),
     });
@@ -136,7 +147,7 @@ export const useStopChecksStore = defineStore('stopChecks', () => {
     clearRequest(connectionId);
     const request = new AbortController();
     requests.set(connectionId, request);
-    put(connectionId, { topology, checkedLags: lags, hasNewLag: false, failure: null });
+    put(connectionId, { topology, checkedLags: lags, isWithdrawn: false, failure: null });
 
     try {
       const checks = await getBackend().call('maintenance.stopChecks', { connectionId }, { signal: request.signal });
@@ -149,6 +160,14 @@ export const useStopChecksStore = defineStore('stopChecks', () => {
     }
   }
 
+  /** The next poll checks again. A check opens a session on every server, which each step of an election must not do. */
+  function withdraw(status: ClusterStatus): void {
+    const { connectionId } = status;
+    if (summarizeTopology(status) === of(connectionId).topology) return;
+    clearRequest(connectionId);
+    put(connectionId, { checks: null, topology: '', isWithdrawn: true });
+  }
+
   function checkAgain(connectionId: string): void {
     const { status } = useClusterStore().of(connectionId);
     if (status !== null) void update(status, true);
@@ -156,7 +175,7 @@ export const useStopChecksStore = defineStore('stopChecks', () => {
 
   function clear(connectionId: string): void {
     clearRequest(connectionId);
-    put(connectionId, { checks: null, failure: null, topology: '' });
+    put(connectionId, { checks: null, failure: null, topology: '', isWithdrawn: false });
   }
 
   /** Returns undefined while there are no current checks, and null if the address is not a member's. */
@@ -166,5 +185,5 @@ export const useStopChecksStore = defineStore('stopChecks', () => {
     return checks.members.find(({ addresses }) => addresses.includes(address))?.verdict ?? checks.fallback;
   }
 
-  return { of, isOutdated, update, checkAgain, findVerdict, ...createSubscriptions(update, clear) };
+  return { of, isOutdated, update, checkAgain, findVerdict, ...createSubscriptions(update, withdraw, clear) };
 });

@@ -328,10 +328,16 @@ describe('a voter that begins to lag', () => {
       await flushMicrotasks();
       expect(getVerdict()).toBe('safe');
 
-      api.stub('maintenance.stopChecks', () => new Promise<never>(() => undefined));
+      let checks = 0;
+      api.stub('maintenance.stopChecks', () => new Promise<never>(() => checks++));
       api.emit(event, value as never);
-      await nextTick();
-      expect(getVerdict()).toBe(verdict);
+      await flushMicrotasks();
+      expect([getVerdict(), checks]).toEqual([verdict, 0]);
+
+      // Each check opens a session on every server, so only a poll starts one.
+      api.emit('cluster.changed', { ...status, servers, members: null });
+      await flushMicrotasks();
+      expect(checks).toBe(verdict === undefined ? 1 : 0);
     },
   );
 
