@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '#app/connections/contract/connections.ts';
 import { getQualifiedProfileName } from '#app/connections/contract/profile-name.ts';
 import { toProfileDraft, useProfilesStore } from '#app/connections/view/stores/profiles.ts';
-import { click, fill, waitFor, waitForText } from './support/controls.ts';
+import { click, fill, findControl, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
 const createDraft = (fields: Partial<ProfileDraft>): ProfileDraft => ({
@@ -65,12 +65,23 @@ test('the servers of a local ensemble cannot be changed, but its chroot can', as
 
   await edit(toProfileDraft(saved));
   await waitForText('The addresses of a local ensemble are fixed');
-  await fill('Connection string', '127.0.0.1:3182');
+  const probe = vi.spyOn(useProfilesStore(), 'test').mockResolvedValue([]);
+  async function typeAndPause(text: string): Promise<void> {
+    const field = await findControl('Connection string');
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    await field.setValue(text);
+    vi.advanceTimersByTime(2_000);
+    vi.useRealTimers();
+  }
+
+  await typeAndPause('127.0.0.1:3182');
+  expect(probe).not.toHaveBeenCalled();
   await click('Save');
   await waitForText('The addresses of this local ensemble are fixed: 127.0.0.1:3181.');
   expect(await readAddress()).toBe('127.0.0.1:3181');
 
-  await fill('Connection string', '127.0.0.1:3181/app');
+  await typeAndPause('127.0.0.1:3181/app');
+  expect(probe).toHaveBeenCalledOnce();
   await click('Save');
   await waitFor(async () => expect(await readAddress()).toBe('127.0.0.1:3181/app'));
 });

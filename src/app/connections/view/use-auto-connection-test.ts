@@ -26,13 +26,17 @@ export interface AutoConnectionTest {
   readonly planned: ComputedRef<readonly ConnectionTestStep['step'][]>;
 }
 
+/** @param isAddressRefused Whether the dialog refuses the connection string, although it is well-formed. */
 export function useAutoConnectionTest(
   form: ProfileForm,
   test: ReturnType<typeof useConnectionTest>,
+  isAddressRefused: () => boolean,
 ): AutoConnectionTest {
   const { t } = useText();
   const initialConnectString = form.connectString;
-  const validDraft = computed(() => (validateProfileForm(form).size === 0 ? formToProfileDraft(form) : null));
+  const validDraft = computed(() =>
+    validateProfileForm(form).size === 0 && !isAddressRefused() ? formToProfileDraft(form) : null,
+  );
   const timer = useTimeoutFn((draft: ProfileDraft) => test.ran.value || test.run(draft), DEBOUNCE_MS, {
     immediate: false,
   });

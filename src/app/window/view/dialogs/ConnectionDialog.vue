@@ -70,7 +70,7 @@ const initialFormJson = JSON.stringify(form);
 const { takenNames, problems, touched, attempted, problem: getFieldError } = useProfileFieldValidation(form);
 const advanced = ref<boolean>(atAddresses);
 const test = useConnectionTest();
-const { idle, planned } = useAutoConnectionTest(form, test);
+const { idle, planned } = useAutoConnectionTest(form, test, () => problems.value.has('connectString'));
 const connectHint = useConnectStringHint(form, () => draft.id === null);
 const { report, ...appConfig } = useAppConfig(form);
 useDroppedFile(appConfig.loadFile, configFile);
