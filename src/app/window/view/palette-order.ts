@@ -46,6 +46,7 @@ export const isDestructiveCommand = (command: string): boolean => getCommandDefi
 /** How well an entry matches a query. A lower number is a better match. */
 const MATCH_RANK = { title: 0, keyword: 1, partial: 2, none: 3 } as const;
 const HAN = /\p{Script=Han}/u;
+const ONE_WORD = /^[\w.-]+$/;
 
 const splitQuery = (query: string): string[] => query.toLowerCase().trim().split(/\s+/);
 
@@ -78,13 +79,13 @@ export const containsWords = (text: string, query: string): boolean =>
   splitQuery(query).every((term) => text.toLowerCase().includes(term));
 
 /**
- * Returns whether a text that may also be a znode's name means the command. The titles of the controls' commands and of
- * Copy data have words such as "YAML", "table" and "data", which are common in names, so only their start counts.
+ * Returns whether a text that may also be a znode's name means the command. The titles of the controls' commands have
+ * words such as "YAML" and "table", which are common in names, so only their start counts.
  */
 export function isNamedBy(entry: PaletteEntry, text: string): boolean {
   if (matchesPhrase(entry, text)) return true;
-  const needsStart = entry.command in CONTROL_COMMANDS || entry.command === 'copyData';
-  return needsStart
+  if (getCommandDefinition(entry.command)?.actsAtOnce === true && ONE_WORD.test(text.trim())) return false;
+  return entry.command in CONTROL_COMMANDS
     ? entry.title.toLowerCase().startsWith(splitQuery(text).join(' '))
     : containsWords(entry.title, text);
 }

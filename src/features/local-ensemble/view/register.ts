@@ -46,11 +46,13 @@ serverControlProviders.add(useLocalServerControls);
 registerCommand('startLocalEnsemble', {
   title: 'localEnsemble.command.startLocalEnsemble',
   keywords: ['cluster', 'embedded', 'demo', '内置', '测试'],
+  actsAtOnce: true,
   menu: 'file:new',
 });
 registerCommand('startLocalServer', {
   title: 'localEnsemble.command.startLocalServer',
   keywords: ['standalone', 'embedded', 'demo', '单机', '内置'],
+  actsAtOnce: true,
   menu: 'file:new',
 });
 registerDialog('newLocalEnsemble', NewLocalEnsembleDialog);

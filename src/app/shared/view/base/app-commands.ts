@@ -72,6 +72,11 @@ export interface UiCommandOptions {
    * preselects such a command.
    */
   readonly destroys?: boolean;
+  /**
+   * Whether the command changes something without a question, such as the clipboard or the edited text. In the command
+   * box, one word may be a znode's name, and does not preselect it.
+   */
+  readonly actsAtOnce?: boolean;
   /** Whether the command is omitted from the menus in a browser. */
   readonly desktopOnly?: boolean;
   /** Whether menus show the command in red. */
@@ -148,8 +153,8 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     ],
   },
   reopenConnection: { destroys: true, menu: 'file:connection', keywords: ['reopen', 'session', '重连'] },
-  lockConnection: { menu: 'file:connection', keywords: ['read-only', 'readonly', 'writes', '只读'] },
-  copyConnectionString: { menu: 'file:connection', keywords: ['address', 'servers', '地址'] },
+  lockConnection: { actsAtOnce: true, menu: 'file:connection', keywords: ['read-only', 'readonly', 'writes', '只读'] },
+  copyConnectionString: { actsAtOnce: true, menu: 'file:connection', keywords: ['address', 'servers', '地址'] },
   reopenTab: { keys: ['Mod+Shift+T', 'Alt+T'], menu: 'file:close', keywords: ['restore', 'undo', '恢复'] },
   closeTab: { keys: ['Mod+W', 'Alt+W'], destroys: true, menu: 'file:close' },
   closeConnection: {
@@ -291,6 +296,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
   copyName: { when: hasCommandTargetZnode, menu: 'node:copy' },
   copyData: {
     icon: FileText,
+    actsAtOnce: true,
     when: hasCommandTargetZnode,
     menu: 'node:copy',
     keywords: ['value', 'text', '值', '内容'],

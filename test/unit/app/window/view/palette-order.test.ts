@@ -142,7 +142,18 @@ describe('searching the palette', () => {
     expect(filterPaletteEntries([history, yaml], 'since')).toEqual([history]);
     expect(['changes si', 'changes'].map((text) => isNamedBy(history, text))).toEqual([true, false]);
     expect(['show data as y', 'yaml'].map((text) => isNamedBy(yaml, text))).toEqual([true, false]);
-    expect(isNamedBy({ command: 'copyData', title: 'Copy data' }, 'data')).toBe(false);
+  });
+
+  test.each([
+    ['startLocalServer', 'server', 'local server'],
+    ['startLocalEnsemble', 'local', 'start local'],
+    ['lockConnection', 'lock', 'lock now'],
+    ['copyData', 'data', 'copy data'],
+    ['copyConnectionString', 'connection', 'copy conn'],
+    ['useCrlf', 'use', 'use crlf'],
+  ] as const)('%s acts at once, so the name "%s" does not mean it, but "%s" does', (command, name, words) => {
+    const entry = { command, title: ALL.en.get(getCommandLabelKey(command)) ?? '' };
+    expect([name, words].map((text) => isNamedBy(entry, text))).toEqual([false, true]);
   });
 
   test('Enter does not run a keyword match in place of a destructive command whose title was typed', () => {
