@@ -18,6 +18,7 @@ import {
   getZnodeDetailPane,
   navigateToNode,
   retryUntilPasses,
+  revealMenuItem,
   runPaletteCommand,
   selectNodeTab,
   waitForEditorText,
@@ -175,7 +176,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the keybo
     await waitForFocus(getValueEditor(page, '/b'));
   });
 
-  test('a held Enter stays in the tree, and a right-clicked row is marked behind a view', async () => {
+  test('a held Enter stays where it was pressed, and a right-clicked row is marked behind a view', async () => {
     await create({ '/held': 'text' });
     const { page } = await suite.openShared();
     await getTreeRow(page, '/held').click({ button: 'right' });
@@ -189,6 +190,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the keybo
     await page.keyboard.down('Enter');
     await page.keyboard.up('Enter');
     expect(await page.evaluate(() => document.activeElement?.role)).toBe('tree');
+
+    // The press that enters the editor types nothing there, but a new one repeats.
+    for (const text of ['a', 'b']) {
+      await page.keyboard.down('Enter');
+      await waitForFocus(getValueEditor(page, '/held'));
+      await page.keyboard.down('Enter');
+      await page.keyboard.up('Enter');
+      await type(page, text);
+    }
+    await type(page, '{Mod+s}');
+    await expectValue('/held', 'a\n\nbtext');
   });
 
   test('every toolbar and menu action is a command, and the znode’s menu is the same in three places', async () => {
@@ -223,6 +235,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the keybo
       const available = (await listAvailableCommands(page)).flatMap((id) => [id, id.split('.')[0]]);
       expect(commands.filter((id) => !available.includes(id))).toEqual([]);
     }
+
+    // Open to the side needs a second connection, and Lock now a writable production one.
+    const ofConnection = await readMenu(getConnectionTab(page, 'orders'), 'context');
+    expect(ofConnection).toEqual(['editConnection', 'reopenConnection', 'copyConnectionString', 'closeConnection']);
+    expect(await listAvailableCommands(page)).toEqual(expect.arrayContaining(ofConnection));
 
     const inTree = await readMenu(getTreeRow(page, '/menus'), 'context');
     expect(inTree).toContain('copyData');
@@ -265,6 +282,24 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the keybo
     await getToast(page, 'Copied your unsaved edit of /plain').waitFor();
     expect(await readClipboard(page)).toBe('hello!');
     await runPaletteCommand(page, 'Revert unsaved changes');
+  });
+
+  test('Copy data knows a secret whose name has been edited, and Duplicate asks while the tree is hidden', async () => {
+    await create({ '/renamed': 'password=hunter2' });
+    const { page } = await suite.openShared();
+    await navigateToNode(page, '/renamed');
+    await waitForEditorText(page, '/renamed', 'password');
+    await type(page, '{Enter}{Home}{Delete}{Delete}{Delete}{Delete}{F1}copy data{Enter}');
+    await getToast(page, 'The clipboard now has secrets').waitFor();
+    expect(await readClipboard(page)).toBe('word=hunter2');
+    await runPaletteCommand(page, 'Revert unsaved changes');
+
+    await type(page, '{Mod+b}');
+    await page.getByRole('button', { name: 'More znode actions' }).click();
+    await (await revealMenuItem(page, 'Duplicate…')).click();
+    await page.getByRole('alertdialog').or(page.getByRole('dialog')).getByRole('button', { name: 'Cancel' }).click();
+    await expect(readValue('/renamed-copy')).rejects.toThrow();
+    await type(page, '{Mod+b}');
   });
 
   test('the box allows writes on a read-only connection after its question', async () => {

@@ -20,7 +20,16 @@ import { useNodeMenu } from './use-node-menu.ts';
 import { focusEditor } from '../../workbench/view/editor-focus.ts';
 
 /** A watch still reports the creation of a znode that does not exist, and its history can restore it. */
-const NEEDS_EXISTING_ZNODE = ['createChild', 'snapshotNode', 'cutNodes', 'copyNodes', 'renameNode', 'deleteNode'];
+const NEEDS_EXISTING_ZNODE = [
+  'createChild',
+  'snapshotNode',
+  'cutNodes',
+  'copyNodes',
+  'pasteNodes',
+  'duplicateNodes',
+  'renameNode',
+  'deleteNode',
+];
 
 const { doc, access, saveAction } = defineProps<{
   doc: NodeEditorState;

@@ -12,6 +12,7 @@ import { isSecretZnode, maskHiddenSecrets } from '../../values/view/hidden-secre
 import { decodeWithPreferredLayers } from '../../values/view/layered-value.ts';
 import { useCustomFormatsStore } from '../../values/view/stores/custom-formats.ts';
 import { loadValueViewPreference } from '../../values/view/stores/value-view-preferences.ts';
+import { findDecoding } from '../../znodes/view/stores/node-doc.ts';
 import { useNodeStore } from '../../znodes/view/stores/node.ts';
 
 /** Removes compression and encodings. Returns null for a binary value. */
@@ -21,18 +22,30 @@ function toText({ connectionId, path }: ZnodeCommandTarget, data: Uint8Array | n
   return decodeValueAsText(decodeWithPreferredLayers(data, layers).bytes, { layers: [] }).text;
 }
 
+interface ZnodeText {
+  readonly text: string | null;
+  /** Set for an unsaved edit: the text on which it is based, whose secrets the edit may have renamed. */
+  readonly beforeEdit?: string;
+}
+
 /** @throws ApiError if the znode cannot be read, or its custom format fails. */
-async function readText(target: ZnodeCommandTarget): Promise<{ text: string | null; isEdit: boolean }> {
+async function readText(target: ZnodeCommandTarget): Promise<ZnodeText> {
   const { connectionId, path } = target;
   flushPendingEdits();
-  const { draft, chosenFormatId } = useNodeStore().doc(connectionId, path) ?? {};
-  if (draft) return { text: toText(target, draft.within?.bytes ?? draft.data), isEdit: true };
+  const doc = useNodeStore().doc(connectionId, path);
+  if (doc?.draft) {
+    const stored = findDecoding(doc, doc.base?.data ?? null)?.data ?? null;
+    return {
+      text: toText(target, doc.draft.within?.bytes ?? doc.draft.data),
+      beforeEdit: toText(target, stored) ?? '',
+    };
+  }
 
   const formats = useCustomFormatsStore();
   const [{ data }] = await Promise.all([getBackend().call('node.read', { connectionId, path }), formats.whenLoaded()]);
-  const format = formats.find(connectionId, path, chosenFormatId);
+  const format = formats.find(connectionId, path, doc?.chosenFormatId);
   const decoded = format && data?.length ? await formats.decode(format.id, path, data) : data;
-  return { text: toText(target, decoded), isEdit: false };
+  return { text: toText(target, decoded) };
 }
 
 export function useCopyData(): (target: ZnodeCommandTarget) => Promise<void> {
@@ -40,9 +53,9 @@ export function useCopyData(): (target: ZnodeCommandTarget) => Promise<void> {
   const toasts = useToastsStore();
   const copy = useCopyToClipboard();
 
-  function reportCopy({ connectionId, path }: ZnodeCommandTarget, text: string, isEdit: boolean): void {
-    const what = t(isEdit ? 'node.copyData.edit' : 'node.copyData.data', { path });
-    const masked = maskHiddenSecrets(text, { isWholeValue: isSecretZnode(connectionId, path), path });
+  function reportCopy({ connectionId, path }: ZnodeCommandTarget, text: string, stored: string | undefined): void {
+    const what = t(stored === undefined ? 'node.copyData.data' : 'node.copyData.edit', { path });
+    const masked = maskHiddenSecrets(text, { isWholeValue: isSecretZnode(connectionId, path), path, stored });
     if (masked === text) return toasts.show(what, 'success', undefined, connectionId);
 
     const action = { label: t('node.copyData.masked'), run: () => void copy(masked, t('node.copyData.maskedDone')) };
@@ -52,8 +65,8 @@ export function useCopyData(): (target: ZnodeCommandTarget) => Promise<void> {
   return async (target) => {
     const { connectionId, path } = target;
     try {
-      const { text, isEdit } = await readText(target);
-      if (text) await copy(text, () => reportCopy(target, text, isEdit));
+      const { text, beforeEdit } = await readText(target);
+      if (text) await copy(text, () => reportCopy(target, text, beforeEdit));
       else
         toasts.show(t(`node.copyData.${text === null ? 'binary' : 'none'}`, { path }), 'info', undefined, connectionId);
     } catch (error) {

@@ -95,7 +95,8 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
     cutNodes: ({ connectionId, path }) => paste.setClipboard('move', connectionId, [path]),
     copyNodes: ({ connectionId, path }) => paste.setClipboard('copy', connectionId, [path]),
     pasteNodes: (node) => void paste.paste(node),
-    duplicateNodes: ({ connectionId, path }) => void paste.duplicate(connectionId, [path]),
+    // Without a tree, there is no field for the name, so a question takes its place.
+    duplicateNodes: ({ connectionId, path }) => void paste.duplicate(connectionId, [path], true),
     undoLastWrite: ({ connectionId }) => void undoLastWrite(connectionId),
     reportAccess: (node) => dialogs.open({ kind: 'accessReport', ...node }),
     setAclBelow: ({ connectionId, path }) => {

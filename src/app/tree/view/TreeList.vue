@@ -144,10 +144,9 @@ watch(tree.scrollTarget, revealRequestedRow, { flush: 'post' });
 
 const handleKey = createTreeKeyHandler(tree, {
   getPageRowCount: () => Math.max(1, tree.visibleRange.value.last - tree.visibleRange.value.first - 1),
-  open(row, keep, isRepeat) {
+  open(row, keep) {
     const path = tree.model.pathOf(tree.model.at(row));
-    // An Enter key that is still held from a dialog or the command box would type line breaks into the value.
-    const entersEditor = keep && !isRepeat && path === selected;
+    const entersEditor = keep && path === selected;
     emit('open', path, keep);
     if (entersEditor) emit('enter');
   },

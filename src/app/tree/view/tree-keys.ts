@@ -9,7 +9,7 @@ export interface TreeKeyActions {
   /** Returns the number of rows that fit on screen. */
   readonly getPageRowCount: () => number;
   /** Opens the row's znode, in a permanent tab if `keep` is true and otherwise in a preview tab. */
-  readonly open: (row: number, keep: boolean, isRepeat: boolean) => void;
+  readonly open: (row: number, keep: boolean) => void;
   /**
    * Runs the action of a row that shows a status message instead of a znode. For example, it retries loading children
    * after an error.
@@ -128,7 +128,7 @@ export function createTreeKeyHandler(
     if (key === 'ArrowLeft') return onArrowLeft(row);
     if (key === 'Enter' || key === ' ') {
       if (isNote) runStatusRowAction(row);
-      else open(row, key === 'Enter', event.repeat);
+      else open(row, key === 'Enter');
       return true;
     }
     if (key === '*') {
