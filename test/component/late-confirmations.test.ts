@@ -111,7 +111,7 @@ test.for(['close', 'renew', 'allowReadOnlyServer'] as const)('%s waits for a use
   window.dispatchEvent(new KeyboardEvent('keydown', { key: 'x' }));
   await ending;
   expect(listDialogs()).toEqual([]);
-  expect(getLastToast()?.text).toContain(action === 'close' ? 'was not closed' : 'was not reopened');
+  expect(getLastToast()?.text).toContain(action === 'close' ? 'was not closed' : 'was not reconnected');
   runToastAction();
   await flushPromises();
   expect(useDialogsStore().current).toMatchObject({ kind: 'endSession', renew: action !== 'close' });

@@ -27,7 +27,7 @@ const listButtons = () =>
   [...document.querySelectorAll('button')].flatMap(({ textContent }) => textContent.trim() || []);
 
 test.each<['authFailed' | 'connecting', Component, string]>([
-  ['authFailed', SessionBanner, 'Reopen'],
+  ['authFailed', SessionBanner, 'Reconnect'],
   ['connecting', ConnectionUnreachableView, 'Retry now'],
 ])('in the state %s, a viewer can only reopen the connection', async (state, component, label) => {
   const { harness, connectionId, show } = await openWindow();

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
+import { listAvailableCommands } from './support/window-reuse.ts';
 import { readDisplayedSessionId, retryUntilPasses, waitUntilConnected } from './support/workbench.ts';
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'connection tabs', () => {
@@ -17,6 +18,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'connectio
     }
 
     await tab.getByText('Writable').waitFor();
+    expect(await listAvailableCommands(page)).toContain('lockConnection');
     await choose('Lock now');
     await tab.getByLabel('Read-only').waitFor();
 

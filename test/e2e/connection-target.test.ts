@@ -73,10 +73,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a connect
     }
   });
 
-  test('Reopen lists the drafts that would be lost, and Cancel keeps them', LIMITS, async () => {
+  test('Reconnect lists the drafts that would be lost, and Cancel keeps them', LIMITS, async () => {
     await replay('edit; configure b writable save');
     const { page } = driver;
-    await page.getByRole('button', { name: /^Reopen/ }).click();
+    await page.getByRole('button', { name: /^Reconnect/ }).click();
     const dialog = page.getByRole('alertdialog').filter({ hasText: 'another ensemble' });
     await dialog.getByText('/orders').waitFor();
     await capture('reopen');

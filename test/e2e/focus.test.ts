@@ -329,7 +329,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     await dialog.waitFor({ state: 'detached' });
     await getValueEditor(page, '/a').pressSequentially('23456', { delay: 100 });
     await link.heal();
-    await getToast(page, 'was not reopened').waitFor();
+    await getToast(page, 'was not reconnected').waitFor();
     await waitForEditorText(page, '/a', 'a123456');
     await captureScreenshotVariants(app, page, 'focus-reopen-waiting');
     await page.getByRole('button', { name: 'Try again' }).click();

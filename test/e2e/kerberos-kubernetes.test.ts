@@ -93,7 +93,7 @@ describeWithPrerequisites(
         .waitFor();
       await captureScreenshotVariants(app, page, 'kerberos-expired');
       realm.kinit();
-      await clickButton(/^Reopen/);
+      await clickButton(/^Reconnect/);
       await waitUntilConnected(page);
       await expect.poll(() => page.getByRole('treeitem', { name: 'zookeeper' }).count(), { timeout: 20_000 }).toBe(1);
     });

@@ -215,7 +215,7 @@ describeWithPrerequisites(
         .getByRole('alert')
         .filter({ hasText: 'is not signed by a trusted CA' })
         .or(page.getByRole('alert').filter({ hasText: 'which is not a trusted CA' }));
-      await banner.getByRole('button', { name: 'Reopen' }).waitFor();
+      await banner.getByRole('button', { name: 'Reconnect' }).waitFor();
       expect(await banner.textContent()).not.toMatch(/cannot be reached|unreachable/);
       await captureScreenshotVariants(app, page, 'mistake-opened');
       await banner.getByRole('button', { name: 'Edit connection…' }).click();

@@ -147,7 +147,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     const confirmation = confirmDialog(page, /new settings/);
     await confirmation.getByText('/lock-2').waitFor();
     await captureScreenshotVariants(app, page, 'session-renew');
-    await confirmation.getByRole('button', { name: 'Reopen' }).click();
+    await confirmation.getByRole('button', { name: 'Reconnect' }).click();
     await retryUntilPasses(async () => expect(await readDisplayedSessionId(page)).not.toBe(session));
     await waitUntilConnected(page);
     expect(await getEditedBadge(page, '/open').count()).toBe(1);

@@ -85,7 +85,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     await captureScreenshot(page, 'trouble-auth-failed-test');
     await dialog.getByRole('button', { name: 'Remove credentials' }).click();
     await dialog.getByRole('button', { name: 'Save', exact: true }).click();
-    await alert.getByRole('button', { name: 'Reopen' }).click();
+    await alert.getByRole('button', { name: 'Reconnect' }).click();
     await waitUntilConnected(page);
   });
 

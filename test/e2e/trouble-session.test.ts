@@ -91,7 +91,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     await captureScreenshot(page, 'feed-gap');
   });
 
-  test('a port forward that begins to lead to another ensemble blocks writes until Reopen', async () => {
+  test('a port forward that begins to lead to another ensemble blocks writes until Reconnect', async () => {
     const second = await startApacheStandalone();
     onTestFinished(() => second.stopAll());
     await suite.other.create('/forwarded', 'first');
@@ -118,7 +118,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     const allowWrites = () => api.call('connections.allowWrites', { connectionId, allowed: true });
     await allowWrites();
     await expect(create()).rejects.toThrow('lead to other data');
-    await banner.getByRole('button', { name: 'Reopen' }).click();
+    await banner.getByRole('button', { name: 'Reconnect' }).click();
     await banner.waitFor({ state: 'detached' });
     await waitUntilConnected(page);
     await expect(create()).rejects.toThrow('read-only');
@@ -155,7 +155,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     expect(await banner.innerText()).toMatch(/^The session expired at \d/);
     await waitForEditorText(page, path, 'hours of typing');
     await captureScreenshot(page, 'trouble-expired');
-    await banner.getByRole('button', { name: 'Reopen' }).click();
+    await banner.getByRole('button', { name: 'Reconnect' }).click();
     await waitUntilConnected(page);
     await banner.waitFor({ state: 'detached' });
     expect(await readDisplayedSessionId(page)).not.toBe(session);

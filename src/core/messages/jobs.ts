@@ -119,7 +119,7 @@ export const jobMessages = defineMessages('job', {
     'cannot confirm that {now} is still the same ensemble, because none of the recorded znodes was found. Check your port forwards and DNS',
   sessionUnchecked: 'the new session of {name} has not yet been checked against the previous one. Try again',
   connectionReplaced:
-    'the address of {name} may now lead to other data. Check your port forwards and DNS, and reopen the connection',
+    'the address of {name} may now lead to other data. Check your port forwards and DNS, and reconnect',
   corruptHistory: 'the undo record of this change is corrupt',
   notUndoable: 'cannot back up {path} for undo, because the znode or a part of its ACL is not readable',
   summary: '{kind}: {n} {n|znode|znodes}, {requests} {requests|request|requests}, {state}',

@@ -9,7 +9,7 @@ export const kubernetesMessages = defineMessages('kubernetes', {
     'the login plugin of kubectl did not finish within {seconds} seconds ({detail}). Log in first, for example with "kubectl --context {context} get pods" in a terminal',
   silentLoginTimedOut:
     'the login plugin of kubectl did not finish within {seconds} seconds. Log in first, for example with "kubectl --context {context} get pods" in a terminal',
-  loginCancelled: 'the Kubernetes login was cancelled. Reopen the connection to log in again',
+  loginCancelled: 'the Kubernetes login was cancelled. Reconnect to log in again',
   pluginFailed:
     'the login plugin of kubectl failed ({detail}). Log in again, and check that kubectl works in a terminal',
   pluginNotFound:

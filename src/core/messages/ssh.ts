@@ -47,7 +47,7 @@ export const sshMessages = defineMessages('ssh', {
   serverRefused: '{server} refused the connection from the SSH host',
   serverNotFound: 'the SSH host cannot resolve {server} ({cause})',
   serverUnreachable: 'the SSH host cannot reach {server} ({cause})',
-  loginCancelled: 'the login was cancelled. Reopen the connection to log in again',
+  loginCancelled: 'the login was cancelled. Reconnect to log in again',
   passphraseWithheld:
     'the host asks for a password, but you provided the passphrase of an SSH key. Zooscope did not send the passphrase. Add the key to authorized_keys on the host. If the passphrase is also the login password, set PubkeyAuthentication no for the host',
   cannotPromptForHostKey:

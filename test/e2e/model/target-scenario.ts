@@ -14,12 +14,12 @@ function chooseSettings({ model: { selected, job } }: TargetDriver, pick: Random
   return [pick([...ADDRESSES, address, job?.address ?? address]), pick(['readOnly', 'writable', 'writable'])];
 }
 
-async function confirmReopen({ page, model: { selected } }: TargetDriver): Promise<void> {
+async function confirmReconnect({ page, model: { selected } }: TargetDriver): Promise<void> {
   if (selected.isRetargeted && selected.draft !== null)
     await page
       .getByRole('alertdialog')
       .filter({ hasText: `/${selected.name}` })
-      .getByRole('button', { name: 'Reopen' })
+      .getByRole('button', { name: 'Reconnect' })
       .click();
   selected.reopen();
 }
@@ -55,7 +55,7 @@ const CONNECTION_ACTIONS: ModelActions<TargetDriver> = {
       const submit = () =>
         dialog.getByRole('button', { name: button === 'save' ? 'Save' : 'Save and connect', exact: true }).click();
       if (button === 'save' || !model.selected.isRetargeted) await submit();
-      else await replaceConnection(driver, () => submit().then(() => confirmReopen(driver)));
+      else await replaceConnection(driver, () => submit().then(() => confirmReconnect(driver)));
     },
   },
   configureElsewhere: {
@@ -72,8 +72,8 @@ const CONNECTION_ACTIONS: ModelActions<TargetDriver> = {
     canRun: (driver) => hasNoDialog(driver) && driver.model.selected.isRetargeted,
     run: (driver) =>
       replaceConnection(driver, async () => {
-        await driver.page.getByRole('button', { name: /^Reopen/ }).click();
-        await confirmReopen(driver);
+        await driver.page.getByRole('button', { name: /^Reconnect/ }).click();
+        await confirmReconnect(driver);
       }),
   },
   reopenElsewhere: {

@@ -355,9 +355,14 @@ export const connectionCommands = {
   'connections.close': defineCommand('admin', ConnectionRefSchema, v.null()),
   /**
    * Replaces the session with a new one that uses the saved settings. The user's watches are set again. If the
-   * connection is `retargeted`, it is closed, and the result has a new `connectionId`.
+   * connection is `retargeted`, it is closed, and the result has a new `connectionId`. With `checksTarget`, other data at
+   * the same address makes it `replaced`. Otherwise the user accepts whichever ensemble the session reaches.
    */
-  'connections.reopen': defineCommand('admin', ConnectionRefSchema, ConnectionState),
+  'connections.reopen': defineCommand(
+    'admin',
+    v.object({ ...ConnectionRefSchema.entries, checksTarget: v.optional(v.boolean()) }),
+    ConnectionState,
+  ),
   /** Opens a new session that may use a server in read-only mode, until a server accepts writes again. */
   'connections.allowReadOnlyServer': defineCommand('admin', ConnectionRefSchema, ConnectionState),
   /** Creates the chroot znode and its missing ancestors, then opens a new session. */

@@ -35,7 +35,7 @@ export function createConnectionHandlers(
       return connection.state();
     },
     'connections.open': ({ profileId, isIndirect }) => connections.open(profileId, isIndirect),
-    'connections.reopen': ({ connectionId }) => connections.reopen(connectionId),
+    'connections.reopen': ({ connectionId, checksTarget }) => connections.reopen(connectionId, checksTarget),
     'connections.allowReadOnlyServer': ({ connectionId }) => connections.allowReadOnlyServer(connectionId),
     'connections.createChroot': ({ connectionId }, { signal }) => connections.createChroot(connectionId, signal),
     'connections.closeImpact': async ({ connectionId }, { signal, caller }) => ({

@@ -39,7 +39,7 @@ export interface ConnectionsService {
   holdReadOnly(profileId: string): void;
   close(connectionId: string): Promise<void>;
   /** Opens a session with the saved settings. If they lead to another target, a new connection replaces this one. */
-  reopen(connectionId: string): Promise<ConnectionState>;
+  reopen(connectionId: string, checksTarget?: boolean): Promise<ConnectionState>;
   /** Opens a new session, because a server in read-only mode cannot resume one that the quorum has granted. */
   allowReadOnlyServer(connectionId: string): Promise<ConnectionState>;
   /** Creates the chroot and opens a new session. @throws KeeperError, ConnectionLostError or CancelledError. */
@@ -157,12 +157,13 @@ class Connections implements ConnectionsService {
     this.#heldReadOnly.add(profileId);
   }
 
-  async reopen(connectionId: string): Promise<ConnectionState> {
+  async reopen(connectionId: string, checksTarget = false): Promise<ConnectionState> {
     const connection = this.get(connectionId);
     const { id } = connection.profile;
     return this.#openOnce(id, async () => {
       const prepared = await prepareSession(this.#deps, id);
-      if (connection.binding.matches(prepared.settings.profile)) return this.#renew(connection, prepared);
+      if (connection.binding.matches(prepared.settings.profile))
+        return this.#renew(connection, prepared, !checksTarget);
       await this.#remove(this.get(connectionId));
       return this.#add(prepared, connection.isHeldReadOnly);
     });
@@ -374,7 +375,11 @@ class Connections implements ConnectionsService {
   }
 
   /** Opens a new session to the same target. It uses the saved settings only if they still lead there. */
-  async #renew(connection: ActiveEnsembleConnection, prepared?: PreparedSession): Promise<ConnectionState> {
+  async #renew(
+    connection: ActiveEnsembleConnection,
+    prepared?: PreparedSession,
+    acceptsOther = false,
+  ): Promise<ConnectionState> {
     const { binding, profile } = connection;
     const saved = prepared ?? (binding.isRetargeted ? undefined : await prepareSession(this.#deps, profile.id));
     const usable = saved && binding.matches(saved.settings.profile) ? saved : undefined;
@@ -382,8 +387,7 @@ class Connections implements ConnectionsService {
     const { access } = usable?.settings.profile ?? profile;
     // The addresses at which the members were found may now lead to other servers.
     const hasOtherMembers = JSON.stringify(access) !== JSON.stringify(profile.access);
-    // Only the user's request to reconnect passes `prepared`.
-    await connection.reopen(usable?.settings, prepared !== undefined);
+    await connection.reopen(usable?.settings, acceptsOther);
     if (hasOtherMembers) connection.ensembleModel = createEnsembleModel(this.#deps, connection);
 
     this.#applyLatestEdit(connection);

@@ -291,10 +291,10 @@ export class ActiveEnsembleConnection {
    *
    * @param settings New settings for the same target, or undefined to keep the current ones. Credentials added at
    *   runtime are retained unless the login has changed.
-   * @param isRequested Whether the user has asked for the new session.
+   * @param acceptsOther Whether the user accepts whichever ensemble the new session reaches.
    * @throws UsageError UnknownConnection if the connection was closed in the meantime.
    */
-  async reopen(settings: SessionSettings | undefined, isRequested: boolean): Promise<void> {
+  async reopen(settings: SessionSettings | undefined, acceptsOther: boolean): Promise<void> {
     await this.#endSession();
     if (this.#closed) throw new UsageError('UnknownConnection', serviceMessages.connectionClosed({ id: this.id }));
 
@@ -313,7 +313,7 @@ export class ActiveEnsembleConnection {
     this.#reason = null;
     this.#sinceMs = this.#deps.ports.clock.wallMs();
 
-    this.binding.expectSession(isRequested);
+    this.binding.expectSession(acceptsOther);
     this.#client = this.#openSession();
     this.#ensemble = this.#createConfigWatcher();
 

@@ -47,7 +47,7 @@ export class TargetBinding {
   saved: ConnectionProfile;
   /** Whether the saved connection now leads elsewhere. */
   isRetargeted = false;
-  /** Whether a session that the user did not ask for has reached other data at the same address. */
+  /** Whether a new session has reached other data at the same address, which the user has not accepted. */
   isReplaced = false;
   /** Whether the user accepts a server in read-only mode for the current outage, whatever the saved settings say. */
   isReadOnlyServerAllowed = false;
@@ -135,14 +135,14 @@ export class TargetBinding {
   /**
    * Call this before a new session opens, because only a new session can reach another ensemble.
    *
-   * @param isRequested Whether the user has asked for it, and so accepts whichever ensemble it reaches.
+   * @param isAccepted Whether the user accepts whichever ensemble it reaches.
    */
-  expectSession(isRequested: boolean): void {
-    const acceptsOther = isRequested || this.#check?.acceptsOther === true;
+  expectSession(isAccepted: boolean): void {
+    const acceptsOther = isAccepted || this.#check?.acceptsOther === true;
     const replaced = this.#check;
     if (this.#session !== null) this.#check = { ...Promise.withResolvers<void>(), acceptsOther };
     void this.#check?.promise.then(() => replaced?.resolve());
-    if (isRequested) this.isReplaced = false;
+    if (isAccepted) this.isReplaced = false;
   }
 
   onSessionEnded(): void {

@@ -267,7 +267,9 @@ async function createChroot(): Promise<void> {
 }
 
 const reopen = (): Promise<boolean> =>
-  attempt(() => endSession.renew(connection.connectionId, areServersBehind.value || connection.replaced));
+  attempt(() =>
+    endSession.renew(connection.connectionId, { isForced: areServersBehind.value || connection.replaced === true }),
+  );
 
 const canReopen = computed(() => ended.value || outdated.value || connection.needsUserAction || areServersBehind.value);
 </script>
@@ -317,7 +319,7 @@ const canReopen = computed(() => ended.value || outdated.value || connection.nee
         toWriteLabel(connection.connectionId, t('workbench.makeChroot'))
       }}</Button>
       <Button v-if="canReopen && !switchToSasl" size="small" variant="primary" :busy="busy" @click="reopen">{{
-        t('workbench.reopen')
+        t('command.reopenConnection')
       }}</Button>
     </template>
   </Banner>

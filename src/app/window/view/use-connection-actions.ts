@@ -52,7 +52,8 @@ export function useConnectionActions(): Record<(typeof CONNECTION_COMMANDS)[numb
     reopenConnection: {
       icon: RotateCw,
       isEnabled: isLive,
-      run: ({ connectionId }) => endSession.renew(connectionId, true),
+      run: ({ connectionId, replaced }) =>
+        endSession.renew(connectionId, { isForced: true, checksTarget: replaced !== true }),
     },
     lockConnection: {
       icon: Lock,

@@ -9,15 +9,20 @@ import { useWatchesStore } from '../../watches/view/stores/watches.ts';
 import { trackTyping } from '../../workbench/view/editor-focus.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 
+interface RenewOptions {
+  /** Also replaces a current session: the servers refuse it or have been replaced, or the user has asked. */
+  readonly isForced?: boolean;
+  /** Blocks writes if the new session reaches other data. Set it unless the user has been told that it may. */
+  readonly checksTarget?: boolean;
+}
+
 export interface EndSessionActions {
   readonly close: (connectionId: string) => Promise<void>;
   /**
    * Replaces the session with a new one that uses the saved settings. Unsaved edits are kept, unless the settings
    * lead to another target. Nothing happens if the current session is alive and already uses the saved settings.
-   *
-   * @param isForced Also replaces such a session: the servers refuse it or have been replaced, or the user has asked.
    */
-  readonly renew: (connectionId: string, isForced?: boolean) => Promise<void>;
+  readonly renew: (connectionId: string, options?: RenewOptions) => Promise<void>;
   /** Replaces the session with one that may use a server in read-only mode. */
   readonly allowReadOnlyServer: (connectionId: string) => Promise<void>;
 }
@@ -76,8 +81,9 @@ export function useEndSession(): EndSessionActions {
         toasts.showError(t('workbench.reopenFailed'), thrown, connectionId);
       }
     },
-    async renew(connectionId, isForced = false) {
-      const confirm = prepareToConfirm(() => actions.renew(connectionId, isForced));
+    async renew(connectionId, options = {}) {
+      const { isForced = false, checksTarget = false } = options;
+      const confirm = prepareToConfirm(() => actions.renew(connectionId, options));
       try {
         const { ephemerals, outdated, retargeted = false } = await connections.getCloseImpact(connectionId);
         const state = connections.byId.get(connectionId);
@@ -88,8 +94,8 @@ export function useEndSession(): EndSessionActions {
         )
           return;
         if (ephemerals.count > 0 || (retargeted && unsaved.of(connectionId).length > 0))
-          confirm({ connectionId, renew: true, ephemerals });
-        else await workbench.reopen(connectionId);
+          confirm({ connectionId, renew: true, checksTarget, ephemerals });
+        else await workbench.reopen(connectionId, checksTarget);
       } catch (thrown) {
         toasts.showError(t('workbench.reopenFailed'), thrown, connectionId);
       }

@@ -242,8 +242,10 @@ export const useConnectionsStore = defineStore('connections', () => {
    *
    * @throws ApiError if the call fails.
    */
-  const reopen = async (connectionId: string): Promise<ConnectionState> => {
-    const state = await closed.runOwn(connectionId, () => getBackend().call('connections.reopen', { connectionId }));
+  const reopen = async (connectionId: string, checksTarget = false): Promise<ConnectionState> => {
+    const state = await closed.runOwn(connectionId, () =>
+      getBackend().call('connections.reopen', { connectionId, checksTarget }),
+    );
     return state.connectionId === connectionId ? upsert(state) : add(state);
   };
   /**

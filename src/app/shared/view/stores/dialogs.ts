@@ -81,6 +81,7 @@ export interface Dialogs {
   endSession: {
     readonly connectionId: string;
     readonly renew: boolean;
+    readonly checksTarget?: boolean;
     readonly allowsReadOnlyServer?: boolean;
     readonly ephemerals: SessionCloseImpact['ephemerals'];
   };

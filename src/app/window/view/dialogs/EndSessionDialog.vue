@@ -10,10 +10,11 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import ConfirmDialog from '#app/shared/view/components/base/ConfirmDialog.vue';
 import SessionLosses from './SessionLosses.vue';
 
-const { connectionId, renew, allowsReadOnlyServer, ephemerals } = defineProps<{
+const { connectionId, renew, checksTarget, allowsReadOnlyServer, ephemerals } = defineProps<{
   connectionId: string;
   /** Whether a new session replaces the current one. */
   renew: boolean;
+  checksTarget?: boolean;
   allowsReadOnlyServer?: boolean;
   ephemerals: SessionCloseImpact['ephemerals'];
 }>();
@@ -34,7 +35,7 @@ const hasSameSettings = computed(
 const labels = computed(() => {
   if (hasSameSettings.value)
     return { title: 'workbench.ending.reconnectTitle', confirm: 'command.reopenConnection' } as const;
-  if (renew) return { title: 'workbench.ending.renewTitle', confirm: 'workbench.ending.renew' } as const;
+  if (renew) return { title: 'workbench.ending.renewTitle', confirm: 'command.reopenConnection' } as const;
   return { title: 'workbench.closeConnectionTitle', confirm: 'common.close' } as const;
 });
 const text = computed(() => {
@@ -47,7 +48,7 @@ async function endSession(): Promise<void> {
   busy.value = true;
   try {
     if (allowsReadOnlyServer) await connections.allowReadOnlyServer(connectionId);
-    else await (renew ? workbench.reopen(connectionId) : connections.close(connectionId));
+    else await (renew ? workbench.reopen(connectionId, checksTarget) : connections.close(connectionId));
   } catch (thrown) {
     toasts.showError(t(renew ? 'workbench.reopenFailed' : 'workbench.closeFailed'), thrown, connectionId);
   } finally {

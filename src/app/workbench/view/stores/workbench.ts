@@ -146,8 +146,8 @@ function createConnectionActions(groups: Ref<EditorGroups>, ensureWorkspace: (st
   }
 
   /** Reopens a connection, and shows its replacement if it was retargeted. @throws ApiError if the call fails. */
-  async function reopen(connectionId: string): Promise<void> {
-    const reopened = await connections.reopen(connectionId);
+  async function reopen(connectionId: string, checksTarget = false): Promise<void> {
+    const reopened = await connections.reopen(connectionId, checksTarget);
     if (reopened.connectionId !== connectionId) show(reopened.connectionId);
   }
 

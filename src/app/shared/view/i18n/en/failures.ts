@@ -201,7 +201,7 @@ export const hintMessages = {
     'Digest credentials do not count as a SASL login, even with the right password. Select SASL or Kerberos under Authentication in the connection settings.',
   addAuth:
     'Add credentials that have permission in the znode’s ACL. If you have already added them, re-enter the password in the connection settings. It may be wrong, and ZooKeeper accepts an incorrect digest password without an error. A SASL user must log in with SASL instead.',
-  reopen: 'Reopen the connection to get a new session.',
+  reopen: 'Reconnect to get a new session.',
   lookThenRetry:
     'The operation may or may not have been applied. After reconnecting, check the result before you retry.',
   retry: 'The request that failed has changed nothing. You can safely retry.',

@@ -199,7 +199,7 @@ export const hintMessages: TranslationOf<typeof enHint> = {
   useSasl: '即使密码正确，digest 凭据也不能代替 SASL 登录。请在连接设置的“认证”中选择 SASL 或 Kerberos。',
   addAuth:
     '请添加有权访问该节点的凭据。如果已经添加，请在连接设置中重新输入密码：密码可能有误，而 ZooKeeper 在 digest 认证时不会提示密码错误。SASL 用户必须改用 SASL 登录。',
-  reopen: '请重新打开连接以获得新会话。',
+  reopen: '请重新连接以获得新会话。',
   lookThenRetry: '操作可能已生效，也可能未生效。连接恢复后，请先确认结果再重试。',
   retry: '失败的请求未做任何变更，可以放心重试。',
   later: '请稍后重试。',

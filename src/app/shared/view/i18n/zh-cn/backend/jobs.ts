@@ -99,7 +99,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     targetReplaced: '{now} 现在指向另一个集群，或其数据已被替换。请检查端口转发和 DNS',
     targetUnproven: '未找到任何已记录的节点，无法确认 {now} 仍是同一个集群。请检查端口转发和 DNS',
     sessionUnchecked: '尚未确认 {name} 的新会话是否连接到同一个集群。请重试',
-    connectionReplaced: '{name} 的地址可能已指向其他数据。请检查端口转发和 DNS，然后重新打开连接',
+    connectionReplaced: '{name} 的地址可能已指向其他数据。请检查端口转发和 DNS，然后重新连接',
     corruptHistory: '此变更的撤销记录已损坏',
     notUndoable: '无法读取 {path} 或其完整 ACL，因此无法备份撤销所需的数据',
     summary: '{kind}：{n} 个节点，{requests} 个请求，{state}',

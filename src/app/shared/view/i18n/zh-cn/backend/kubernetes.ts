@@ -10,7 +10,7 @@ export const kubernetes: BackendTranslations<typeof kubernetesMessages> = {
       'kubectl 的登录插件在 {seconds} 秒内未完成（{detail}）。请先登录，例如在终端中运行“kubectl --context {context} get pods”',
     silentLoginTimedOut:
       'kubectl 的登录插件在 {seconds} 秒内未完成。请先登录，例如在终端中运行“kubectl --context {context} get pods”',
-    loginCancelled: 'Kubernetes 登录已取消。如需再次登录，请重新打开连接',
+    loginCancelled: 'Kubernetes 登录已取消。如需再次登录，请重新连接',
     pluginFailed: 'kubectl 的登录插件运行失败（{detail}）。请重新登录，并确认 kubectl 在终端中可以正常使用',
     pluginNotFound: '未找到 kubectl 的登录插件 {program}。请安装该插件，或在 kubeconfig 中填写其完整路径',
     tooManyObjects: '该命名空间中的对象过多，无法列出。请手动填写服务器名称',

@@ -48,7 +48,7 @@ export const ssh: BackendTranslations<typeof sshMessages> = {
     serverRefused: '{server} 拒绝了来自 SSH 主机的连接',
     serverNotFound: 'SSH 主机无法解析 {server}（{cause}）',
     serverUnreachable: 'SSH 主机无法连接 {server}（{cause}）',
-    loginCancelled: '登录已取消。如需再次登录，请重新打开连接',
+    loginCancelled: '登录已取消。如需再次登录，请重新连接',
     passphraseWithheld:
       '主机要求输入登录密码，而您提供的是私钥口令，因此 Zooscope 没有将口令发送给主机。请将公钥加入主机的 authorized_keys。如果私钥口令同时也是登录密码，请为该主机设置 PubkeyAuthentication no',
     cannotPromptForHostKey:
