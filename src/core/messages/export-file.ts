@@ -63,6 +63,7 @@ export const exportFileMessages = defineMessages('exportFile', {
   notInFile: 'the file does not contain the znode {path}',
   tooManyToBrowse: '{file} exceeds the limit of {limit} znodes for browsing. You can still import the file',
   changedSinceOpened: '{file} has changed since it was opened. Open the file again',
+  replacedSinceChosen: '{file} has been replaced or deleted, and no longer has the state of that time',
   corruptZstd: 'the zstd data is corrupt after byte {offset}',
   corruptCompression: 'the {format} data is corrupt ({detail})',
   truncatedCompression: 'the file is truncated: unexpected end of {format} data',

@@ -1,10 +1,11 @@
 /** Tests the changes of a subtree since a time with every source of history, while another client writes to Apache's server. */
 
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { findSettingTime } from '#app/compare/view/changes/subtree-answer.ts';
+import { findSettingTime, toPastComparison } from '#app/compare/view/changes/subtree-answer.ts';
+import { buildJobToResolveDifferences } from '#app/compare/view/stores/difference-job.ts';
 import { HISTORY_SOURCES } from '#app/history/contract/timeline.ts';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
@@ -27,6 +28,7 @@ const SEEDS = Array.from(
   (_, at) => FIRST_SEED + at,
 );
 const OPEN = { perms: 31, scheme: 'world', id: 'anyone' };
+const EXPORT = { kind: 'export', compression: 'none', overwriteFile: false, acl: true, ephemerals: false } as const;
 const OTHER_ARCHIVE = join(import.meta.dirname, '../../vectors/stored/cf5cd78b/archive');
 
 /** Returns a time that no transaction shares. */
@@ -419,6 +421,117 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the changes of a subt
     expect((await ask(await markTime())).question.evidence.origin.kind).toBe('snapshot');
   });
 
+  test('the export of a selection restores its values', async () => {
+    await createTree('/chosen', { flag: 'on', unchosen: 'x' });
+    const { app, home, znode, ask, listPoints } = await openApp('/chosen');
+    const only = [{ path: 'flag', below: false }];
+    const work = { ...EXPORT, ...znode, file: join(home, 'chosen.jsonl'), only };
+    await waitForJob(app, await app.call('jobs.read', { work, dryRun: false }));
+    const point = await pollUntilValueAvailable('the export', async () => (await listPoints())[0]);
+    await other.set('/chosen/flag', 'off');
+
+    const { rows, question } = await ask(point.atMs);
+    expect(describeRows(rows)).toEqual({ flag: 'change data', unchosen: 'leave omitted' });
+    await restore(app, question, [{ path: '', below: true }]);
+    expect([await readText('/chosen/flag'), await readText('/chosen/unchosen')]).toEqual(['on', 'x']);
+  });
+
+  test('an export that is overwritten after it became the base is neither compared nor restored', async () => {
+    await createTree('/nightly', { flag: 'on' });
+    const { app, addSource, ask } = await openApp('/nightly');
+    const file = await exportElsewhere('/nightly');
+    await addSource(file);
+    await other.set('/nightly/flag', 'off');
+    const comparison = toPastComparison((await ask(await markTime())).question, 'base');
+    cpSync(await exportElsewhere('/nightly'), file);
+
+    for (const work of [comparison, buildJobToResolveDifferences(comparison, 'b', [{ path: 'flag', below: false }])!])
+      expect((await app.callExpectingFailure('jobs.read', { work, dryRun: true })).message).toContain('replaced');
+  });
+
+  test('an export that could not read a znode does not claim that it was absent', async () => {
+    await createTree('/denied', { vault: 'x' });
+    await other.setAcl('/denied/vault', [{ ...OPEN, perms: 30 }]);
+    const { app, home, znode } = await openApp('/denied/vault');
+    await spawnCli(home, ['export', servers.connectString, '/denied', '-o', join(home, 'denied.jsonl')]).ended;
+    await other.setAcl('/denied/vault', [OPEN]);
+
+    const { evidence } = await app.call('history.findEvidence', { ...znode, sinceMs: await markTime() });
+    expect(evidence).toMatchObject({ origin: { kind: 'export' }, lacksUnreadable: true });
+  });
+
+  test('the deleted children of a drained queue cost no request each', async () => {
+    const names = Array.from({ length: 40 }, (_, at) => `item-${at}`);
+    await createTree('/queue', Object.fromEntries(names.map((name) => [name, ''])));
+    const sinceMs = await markTime();
+    const { app, znode, takeSnapshot } = await openApp('/queue');
+    await takeSnapshot();
+    for (const name of names.slice(1)) await other.delete(`/queue/${name}`);
+
+    const earlier = await app.listOperations(znode.connectionId);
+    const deleted = await app.call('history.listDeleted', { ...znode, sinceMs, base: null, listed: [] });
+    expect(deleted.map(({ path }) => path).sort()).toEqual(names.slice(1).sort());
+    expect((await app.listOperations(znode.connectionId)).length - earlier.length).toBeLessThan(10);
+  });
+
+  test('the files of a copy that has moved on are refused, and unproven logs never delete', async () => {
+    await createTree('/cloned', { flag: 'on' });
+    const { app, home, addSource, ask, takeSnapshot } = await openApp('/cloned');
+    const dataDir = join(home, 'clone');
+    cpSync(join(servers.server(1).dataDir, 'version-2'), join(dataDir, 'version-2'), { recursive: true });
+    await using clone = await startApacheStandalone({ config: { forceSync: 'no' }, dataDir });
+    const file = join(home, 'elsewhere', 'clone.jsonl');
+    await runCommand(home, 'sh', clone.connectString, '-c', `create /c; ${'set /c a; '.repeat(20)}`);
+    await runCommand(dirname(file), 'export', clone.connectString, '/cloned', '-o', file);
+    expect(await addSource(file)).toMatchObject({ outcome: 'contradicts' });
+
+    const { target } = app.services.graph.connections.get((await app.call('connections.list', {}))[0]!.connectionId);
+    await app.services.graph.knownFiles.add({
+      kind: 'dataDir',
+      file: servers.server(1).dataDir,
+      target,
+      isConfirmed: true,
+    });
+    const sinceMs = await markTime();
+    await other.create('/cloned/young');
+    expect(describeRows((await ask(sinceMs)).rows)).toEqual({ young: '!create created' });
+
+    await takeSnapshot();
+    const laterMs = await markTime();
+    await other.set('/cloned/flag', 'off');
+    expect((await ask(laterMs)).question.evidence.origin.kind).toBe('snapshot');
+  });
+
+  test('an added archive that is encrypted gives its versions and its state once it is unlocked', async () => {
+    await createTree('/sealed', { flag: 'on' });
+    const { app, home, znode, addSource, ask } = await openApp('/sealed/flag');
+    const key = { archive: join(home, 'sealed'), identityFile: join(home, 'key.txt') };
+    const { recipient } = await app.call('backup.generateKey', key);
+    await runCommand(
+      home,
+      'backup',
+      'run',
+      servers.connectString,
+      '--to',
+      key.archive,
+      '--subtree',
+      '/sealed',
+      '--encrypt-to',
+      recipient,
+    );
+    const sinceMs = await markTime();
+    await other.set('/sealed/flag', 'off');
+
+    expect(await addSource(key.archive)).toMatchObject({ outcome: 'added', point: { kind: 'backup' } });
+    expect((await readTimeline(app, znode)).notes).toMatchObject([{ kind: 'locked', origin: { name: key.archive } }]);
+    expect((await app.call('history.findEvidence', { ...znode, sinceMs })).skipped).toMatchObject([{ kind: 'locked' }]);
+
+    await app.call('backup.unlock', key);
+    expect((await readTimeline(app, znode)).rows).toContainEqual(expect.objectContaining({ data: encodeUtf8('on') }));
+    await restore(app, (await ask(sinceMs)).question, [{ path: '', below: false }]);
+    expect(await readText('/sealed/flag')).toBe('on');
+  });
+
   test('a copy of a data directory that ends before the time is the base', async () => {
     await createTree('/copied', { flag: 'on' });
     const { home, addSource, ask } = await openApp('/copied');
@@ -435,30 +548,27 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the changes of a subt
   test('the exports of the window, the console and the command are points, which need no request and no file', async () => {
     await createTree('/listed', { flag: 'on' });
     const { app, home, znode, takeSnapshot, listPoints } = await openApp('/listed');
-    const [window, shell, command] = ['window', 'shell', 'command'].map((name) => join(home, `${name}.jsonl`)) as [
-      string,
-      string,
-      string,
-    ];
-    const work = {
-      kind: 'export',
-      ...znode,
-      file: window,
-      compression: 'none',
-      overwriteFile: false,
-      acl: true,
-      ephemerals: false,
-    } as const;
+    const toFile = (name: string): string => join(home, `${name}.jsonl`);
+    const [window, panel, shell, command] = [toFile('window'), toFile('panel'), toFile('shell'), toFile('command')];
+    const toCopy = (file: string): string => `cp -r /listed json://${file.replaceAll('/', '!')}/`;
+    const work = { ...EXPORT, ...znode, file: window };
     await waitForJob(app, await app.call('jobs.read', { work, dryRun: false }));
-    await runCommand(home, 'sh', servers.connectString, '-c', `cp -r /listed json://${shell.replaceAll('/', '!')}/`);
+    await app.call('console.run', {
+      consoleId: 'a',
+      connectionId: znode.connectionId,
+      text: toCopy(panel),
+      language: 'en',
+    });
+    await runCommand(home, 'sh', servers.connectString, '-c', toCopy(shell));
     await runCommand(home, 'export', servers.connectString, '/listed', '-o', command);
     for (let count = 0; count < 3; count++) await takeSnapshot();
-    await pollUntilValueAvailable('all points', async () => (await listPoints()).length === 6);
+    await pollUntilValueAvailable('all points', async () => (await listPoints()).length === 7);
 
     const input = vi.spyOn(app.ports.transfer.files, 'input');
     const requests = await app.listOperations(znode.connectionId);
     expect((await listPoints()).map(({ kind, file }) => (kind === 'export' ? file : kind))).toEqual([
       window,
+      panel,
       shell,
       command,
       'snapshot',
@@ -469,6 +579,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the changes of a subt
 
     rmSync(window);
     writeFileSync(shell, 'replaced');
-    expect((await listPoints()).filter(({ kind }) => kind === 'export').map(({ file }) => file)).toEqual([command]);
+    expect((await listPoints()).filter(({ kind }) => kind === 'export').map(({ file }) => file)).toEqual([
+      panel,
+      command,
+    ]);
   });
 });

@@ -124,13 +124,13 @@ function createHistorySources(
 
   events.on(({ name, payload }) => {
     if (name !== 'jobs.changed' || payload.state !== 'done' || payload.dryRun) return;
-    const { work, targets } = payload;
+    const { work, targets, leftOut } = payload;
     if (work.kind !== 'export' || (work.isSnapshot ?? work.from ?? work.format) !== undefined) return;
 
     const target = targets?.[work.connectionId];
     if (target === undefined) return;
     knownFiles
-      .recordExport(resolveEnteredPath(transfer.files, work.file), target)
+      .recordExport(resolveEnteredPath(transfer.files, work.file), target, leftOut)
       .catch((error: unknown) => logger.log('error', 'cannot record an export', { error }));
   });
 

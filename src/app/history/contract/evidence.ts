@@ -29,6 +29,8 @@ const EvidenceSchema = v.object({
   omits: v.array(v.picklist(EVIDENCE_OMISSIONS)),
   /** Whether the login could not read some znodes at that time. A comparison lists those as not compared. */
   lacksUnreadable: v.optional(v.boolean()),
+  /** Set for a file that the next export may overwrite. */
+  modifiedMs: v.optional(v.number()),
 });
 export type Evidence = v.InferOutput<typeof EvidenceSchema>;
 

@@ -16,7 +16,7 @@ function chooseEvidence(offers: readonly EvidenceOffer[], pointId: string | unde
   const found = offers.flatMap((offer) => offer.found).sort((a, b) => b.confirmedMs - a.confirmedMs);
   const preferences: ((evidence: Evidence) => boolean)[] = [
     (each) => each.pointId === pointId,
-    ({ kind }) => kind === 'logs',
+    (each) => each.kind === 'logs' && !isPartialState(each),
     (each) => !isPartialState(each),
   ];
   const [evidence = null] = [...preferences.flatMap((isPreferred) => found.filter(isPreferred)), ...found];

@@ -22,6 +22,7 @@ export interface ExportedTree {
   /** The path of the export's root on the server. */
   readonly root: string;
   readonly atMs: number | null;
+  readonly zxid?: bigint | null;
   readonly nodes: AsyncIterable<readonly NodeRecord[]>;
 }
 
@@ -55,7 +56,7 @@ function isContradiction(then: Stat, now: Stat, atMs: number | null): boolean {
 }
 
 /** Compares a sample of an export with the live stats. The queried znode must be in the subtree of its root. */
-export async function compareExportWithEnsemble(query: TimelineQuery, { root, atMs, nodes }: ExportedTree) {
+export async function compareExportWithEnsemble(query: TimelineQuery, { root, atMs, zxid, nodes }: ExportedTree) {
   const { connection, signal } = query;
   const { client } = connection;
   const chroot = client.chroot || '/';
@@ -72,7 +73,9 @@ export async function compareExportWithEnsemble(query: TimelineQuery, { root, at
       exported: stat,
       live: await getStatIfReadable(client.bulk, path, { signal }),
     }));
+  // A copy of the ensemble can have the same stats in the whole sample. Its later transactions still reveal it.
   const contradicts = (pairs: Awaited<ReturnType<typeof readPairs>>): boolean =>
+    (zxid ?? 0n) > client.lastZxid ||
     pairs.some(({ exported, live }) => live != null && isContradiction(exported, live, atMs));
 
   let pairs = await readPairs();

@@ -39,7 +39,7 @@ function toPoint(query: TimelineQuery, { file, atMs, root }: KnownExport): Store
 
 function toState(storage: Storage, query: TimelineQuery, known: KnownExport, problems: ProblemsByTarget): StoredState {
   const { connection, signal } = query;
-  const { target, root, atMs, bytes, omits, isConfirmed = false } = known;
+  const { target, root, atMs, bytes, omits, lacksUnreadable, modifiedMs, isConfirmed = false } = known;
   // The paths in a fingerprint are those below its chroot.
   const hasSameChroot = target.chroot === connection.target.chroot;
 
@@ -59,6 +59,8 @@ function toState(storage: Storage, query: TimelineQuery, known: KnownExport, pro
     root,
     bytes,
     omits,
+    lacksUnreadable,
+    modifiedMs,
     readNodes: isConfirmed ? undefined : () => readNodes(storage, known),
     isProven: (stat) => isFromSameEnsemble(query, hasSameChroot ? target : undefined, stat),
     findProblem() {
@@ -106,12 +108,13 @@ async function addExport(
   const described = await files.describe(file);
   const checked = await validateExportFile(files.input(file), tools, () => throwIfCancelled(query.signal));
   const { metadata } = checked;
+  const { format, zxid, lacksUnreadable } = metadata;
 
   const matches = [];
   for (const root of listPossibleRoots(query, metadata))
     matches.push({
       root,
-      ...(await compareExportWithEnsemble(query, { root, atMs: metadata.atMs, nodes: checked.records() })),
+      ...(await compareExportWithEnsemble(query, { root, atMs: metadata.atMs, zxid, nodes: checked.records() })),
     });
   const [match] = matches
     .filter(({ hasPath }) => hasPath)
@@ -126,7 +129,7 @@ async function addExport(
   const atMs = metadata.atMs ?? Math.floor(described.modifiedMs);
   // Without a proof, a znode that the file lacks is not known to be new.
   const omits = listOmissions(problem === null ? metadata : { ...metadata, excluded: [] });
-  const content = { format: metadata.format, root, atMs, omits, ...described };
+  const content = { format, root, atMs, omits, lacksUnreadable, ...described };
   const { target } = query.connection;
   const known: KnownExport = {
     kind: 'export',

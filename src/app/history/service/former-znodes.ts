@@ -1,12 +1,26 @@
 /** Finds out which of the znodes that some source has seen no longer exist. */
 
-import { getStatIfReadable } from '#core/client/znode-existence.ts';
+import { getStatIfReadable, isNoAuthError } from '#core/client/znode-existence.ts';
+import { isKeeperError } from '#core/model/errors.ts';
 import { getRelativeParent, splitRelativePath, toAbsolutePath } from '#core/model/relative-path.ts';
 import { MAX_LISTED_AUTHORS, type DeletedZnode } from '../contract/evidence.ts';
 import type { FormerZnode, TimelineQuery } from './history-source.ts';
 
+/** A longer list may not fit into one reply. */
+const MAX_LISTED_CHILDREN = 10_000;
+
+function readOnce<T>(read: (path: string) => Promise<T>): (path: string) => Promise<T> {
+  const results = new Map<string, Promise<T>>();
+  return (path) => {
+    const result = results.get(path) ?? read(path);
+    results.set(path, result);
+    return result;
+  };
+}
+
 /**
- * It reads no stat below a missing znode, or below one whose children have not changed.
+ * The user has accepted the cost of the live subtree, and a drained queue was much larger. So it lists the children
+ * of a parent once, and reads nothing below a missing znode, or below one whose children have not changed.
  *
  * @param listed The znodes that are already known to be missing.
  */
@@ -16,18 +30,29 @@ export async function findDeletedZnodes(
   listed: readonly string[],
 ): Promise<DeletedZnode[]> {
   const missing = new Set<string | null>(listed);
-  const stats = new Map<string, ReturnType<typeof getStatIfReadable>>();
-  function readStat(path: string) {
-    const stat = stats.get(path) ?? getStatIfReadable(client.bulk, toAbsolutePath(root, path), { signal });
-    stats.set(path, stat);
-    return stat;
-  }
+  const readStat = readOnce((path) => getStatIfReadable(client.bulk, toAbsolutePath(root, path), { signal }));
+  const readChildren = readOnce(async (path) => {
+    try {
+      return new Set((await client.bulk.getChildren(toAbsolutePath(root, path), { signal })).children);
+    } catch (error) {
+      if (isKeeperError(error, 'NoNode') || isNoAuthError(error)) return undefined;
+      throw error;
+    }
+  });
 
   async function isMissing({ path, parentPzxid }: FormerZnode): Promise<boolean> {
     const parent = getRelativeParent(path);
-    if (missing.has(parent)) return true;
-    if (parent !== null && parentPzxid !== undefined && (await readStat(parent))?.pzxid === parentPzxid) return false;
-    return (await readStat(path)) === null;
+    if (parent === null) return (await readStat(path)) === null;
+
+    const stat = missing.has(parent) ? null : await readStat(parent);
+    if (stat === null) return true;
+    if (stat !== undefined && stat.pzxid === parentPzxid) return false;
+
+    const isListable = stat !== undefined && stat.numChildren <= MAX_LISTED_CHILDREN;
+    const children = isListable ? await readChildren(parent) : undefined;
+    return children === undefined
+      ? (await readStat(path)) === null
+      : !children.has(path.slice(path.lastIndexOf('/') + 1));
   }
 
   // The source that has seen a znode last knows best when it was deleted.

@@ -33,6 +33,7 @@ const KnownExportSchema = v.object({
   root: v.string(),
   atMs: v.number(),
   omits: v.array(v.picklist(EVIDENCE_OMISSIONS)),
+  lacksUnreadable: v.optional(v.boolean()),
   /** These two reveal that the file has been replaced. */
   bytes: v.number(),
   modifiedMs: v.number(),
@@ -74,6 +75,10 @@ export function listOmissions({
   return EVIDENCE_OMISSIONS.filter((each) => omitted[each]) satisfies Evidence['omits'];
 }
 
+/** Without a proof, a znode that an added directory lacks is not known to be new. */
+export const listUnknownParts = (added: Pick<KnownFile, 'isConfirmed'> | undefined): Evidence['omits'] =>
+  added?.isConfirmed === true ? ['znodes'] : [];
+
 /** Returns 'newer' for the line of a later release, and null for one that a crash has cut off. */
 function parseLine(text: string): Line | 'newer' | null {
   try {
@@ -113,14 +118,19 @@ export class KnownFiles {
     return this.#enqueue(() => this.#append({ kind: 'forget', file }));
   }
 
-  /** Records a finished export in Zooscope's own format. An export is complete without its record, so it never fails. */
-  recordExport(file: string, target: EnsembleTarget): Promise<void> {
-    return this.#enqueue(() => this.#recordExport(file, target)).catch((error: unknown) => {
+  /**
+   * Records a finished export in Zooscope's own format. An export is complete without its record, so it never fails.
+   *
+   * @param leftOut The znodes that its job has skipped, by reason. Only the end of the file has these counts.
+   */
+  recordExport(file: string, target: EnsembleTarget, leftOut: Readonly<Record<string, number>> = {}): Promise<void> {
+    const lacksUnreadable = (leftOut['unreadable'] ?? 0) > 0;
+    return this.#enqueue(() => this.#recordExport(file, target, lacksUnreadable)).catch((error: unknown) => {
       if (!(error instanceof UsageError)) throw error;
     });
   }
 
-  async #recordExport(file: string, target: EnsembleTarget): Promise<void> {
+  async #recordExport(file: string, target: EnsembleTarget, lacksUnreadable: boolean): Promise<void> {
     const { files, tools } = this.#deps;
     const described = await files.describe(file);
     if (described === null) return;
@@ -129,7 +139,8 @@ export class KnownFiles {
       if (item.kind !== 'header') continue;
 
       const root = toAbsolutePath(target.chroot || '/', item.header.root.slice(1));
-      const content = { root, atMs: item.header.atMs, omits: listOmissions(toExportFileInfo(item.header)) };
+      const omits = listOmissions(toExportFileInfo(item.header));
+      const content = { root, atMs: item.header.atMs, omits, lacksUnreadable };
       return this.#append({ kind: 'export', file, target, format: 'zooscope', ...content, ...described });
     }
   }

@@ -33,7 +33,7 @@ export const CLOCK_TOLERANCE_MS = 10 * MS_PER_MINUTE;
 export type StoredZnode = Pick<ZnodeStateRecord, 'stat' | 'data' | 'acl'>;
 
 /** One state of the queried subtree, or of an ancestor. */
-export interface StoredState extends Pick<Evidence, 'bytes' | 'omits' | 'lacksUnreadable'> {
+export interface StoredState extends Pick<Evidence, 'bytes' | 'omits' | 'lacksUnreadable' | 'modifiedMs'> {
   readonly point: HistoryPoint & { readonly file: string };
   /** The path of the state's root on the server, which includes any chroot. */
   readonly root: string;
@@ -119,7 +119,7 @@ async function readVersions(query: TimelineQuery, states: readonly StoredState[]
     if (isFull || used.states++ === MAX_SEARCHED_STATES)
       return { records, notes: [...notes, { kind: 'truncated', origin: { kind: origin.kind } } as const] };
 
-    const key = `${id} ${findBelow(query, state)}`;
+    const key = `${id} ${toServerPath(query, query.path)}`;
     let znode = cache.get(key);
     try {
       if (znode === undefined) znode = await findZnode(query, state);
@@ -140,10 +140,10 @@ async function readVersions(query: TimelineQuery, states: readonly StoredState[]
 }
 
 async function toEvidence(query: TimelineQuery, state: StoredState): Promise<Evidence> {
-  const { point, bytes, omits, lacksUnreadable = false } = state;
+  const { point, bytes, omits, lacksUnreadable = false, modifiedMs } = state;
   const { id: pointId, origin, atMs, untilMs: confirmedMs = atMs, file } = point;
   const side = (await state.locate?.()) ?? { below: findBelow(query, state) };
-  const content = { bytes, transactions: 0, omits, lacksUnreadable };
+  const content = { bytes, transactions: 0, omits, lacksUnreadable, modifiedMs };
   return { kind: 'point', pointId, origin, atMs, confirmedMs, file, ...side, ...content };
 }
 

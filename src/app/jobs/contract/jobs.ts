@@ -56,6 +56,8 @@ const FileSideSchema = v.object({
   snapshot: v.optional(v.string()),
   /** Set if History has chosen the file as an earlier state of the other side. It may then be a redacted export. */
   isPast: v.optional(v.literal(true)),
+  /** If it is set, a file with another modification time is refused. */
+  modifiedMs: v.optional(v.number()),
   /** Only for a data directory: the zxid to read the tree at, or a session whose changes are to be undone. */
   at: v.optional(v.union([Int64Schema, SessionChangeSelector])),
 });

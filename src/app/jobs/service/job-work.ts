@@ -62,6 +62,19 @@ export function getJobConnectionIds(work: AnyTransferJobSpec): {
   }
 }
 
+async function toFileSide(
+  files: ExportFileSystem,
+  side: Extract<TransferSourceOrTarget, { kind: 'file' }>,
+): Promise<SubtreeRef> {
+  const { edited, config, below, isPast, modifiedMs } = side;
+  const file = resolveEnteredPath(files, side.file);
+  if (modifiedMs !== undefined && (await files.describe(file))?.modifiedMs !== modifiedMs)
+    throw new UsageError('FileFailed', exportFileMessages.replacedSinceChosen({ file }));
+
+  const input = { ...files.input(file), edited: edited === true, config };
+  return { kind: 'file', input, below, mayLackSecrets: isPast && mayLackSecrets };
+}
+
 /** Returns the source and target files of a job. A name is null if that side is not a file. */
 export function getJobSourceAndTargetFiles(work: AnyTransferJobSpec): {
   readonly from: string | null;
@@ -215,16 +228,7 @@ export async function toTransferEngineJobSpec(
   const side = async (each: TransferSourceOrTarget): Promise<SubtreeRef> =>
     each.kind === 'live'
       ? live(each.connectionId, each.path)
-      : ((await replayedSide(each)) ?? {
-          kind: 'file',
-          input: {
-            ...deps.files.input(resolveEnteredPath(deps.files, each.file)),
-            edited: each.edited === true,
-            config: each.config,
-          },
-          below: each.below,
-          mayLackSecrets: each.isPast && mayLackSecrets,
-        });
+      : ((await replayedSide(each)) ?? toFileSide(deps.files, each));
   const reviewed = await toEngineReview(deps, work, dryRun, selection);
   switch (work.kind) {
     case 'export': {

@@ -57,6 +57,8 @@ export class PastComparison {
   readonly #options: PastComparisonOptions;
   readonly #earlier: SubtreeRef;
   readonly #isRedacted: boolean;
+  /** A server in read-only mode may not have had every znode of its time. */
+  readonly #isPartial: boolean;
   /** Whether the state is a server's own, which has every ephemeral and unreadable znode. */
   readonly #isFromServer: boolean;
   readonly #parents = new Map<string | null, HeldParent>();
@@ -68,6 +70,7 @@ export class PastComparison {
     this.#options = options;
     this.#earlier = earlier;
     this.#isRedacted = file?.metadata.isRedacted === true;
+    this.#isPartial = options.isPartial || file?.metadata.mayBeOutdated === true;
     this.#isFromServer = earlier.kind === 'live' && earlier.source.omittedEphemerals === undefined;
   }
 
@@ -179,7 +182,7 @@ export class PastComparison {
 
   /** Judges a live znode of which the earlier state has no record. */
   #judgeNew(pair: ZnodeEntryPair, item: JobNodeResult | null): JobNodeResult | null {
-    if (item?.action === 'create' && this.#options.isPartial !== true) return item;
+    if (item?.action === 'create' && !this.#isPartial) return item;
 
     const facts = this.#listFacts(pair, 'written');
     if (facts.length > 0) return toFactResult(pair, facts);

@@ -2,18 +2,19 @@
 
 import type { AddedSource } from '#app/history/contract/points.ts';
 import type { AddedFile, HistorySource, TimelineQuery } from '#app/history/service/history-source.ts';
-import type { KnownFiles } from '#app/history/service/known-files.ts';
+import { listUnknownParts, type KnownFiles } from '#app/history/service/known-files.ts';
 import { createStoredStateSource, type StoredState, type StoredStates } from '#app/history/service/stored-states.ts';
 import type { BackupService } from './backup-service.ts';
 
 type Backups = Pick<BackupService, 'getArchivePath' | 'platform'>;
 
-const toAddedState = (state: StoredState, isConfirmed = false): StoredState => ({
+const toAddedState = (state: StoredState, isConfirmed?: true): StoredState => ({
   ...state,
   point: { ...state.point, canForget: true },
+  omits: [...state.omits, ...listUnknownParts({ isConfirmed })],
   async findProblem() {
     const problem = await state.findProblem();
-    return problem === 'unproven' && isConfirmed ? null : problem;
+    return problem === 'unproven' && isConfirmed === true ? null : problem;
   },
 });
 

@@ -4,7 +4,7 @@ import type { Evidence, LoggedZnode, SkippedEvidence } from '#app/history/contra
 import type { AddedSource, HistoryPoint, PointList } from '#app/history/contract/points.ts';
 import { toServerPath, type AddedFile, type EvidenceQuery } from '#app/history/service/history-source.ts';
 import type { FormerZnode, HistorySource, SubtreeQuery, TimelineQuery } from '#app/history/service/history-source.ts';
-import type { KnownFiles } from '#app/history/service/known-files.ts';
+import { listUnknownParts, type KnownFiles } from '#app/history/service/known-files.ts';
 import { getStatIfReadable } from '#core/client/znode-existence.ts';
 import { toRelativePath } from '#core/model/relative-path.ts';
 import type { Stat } from '#core/model/stat.ts';
@@ -75,7 +75,7 @@ async function offerState(logs: LogTimelineSource, query: DirQuery, request: Evi
 
   const atMs = endsEarlier ? lastMs : sinceMs;
   const side = { file: dir.files.path, below: toRelativePath('/', toServerPath(query, query.path)) };
-  const found = { pointId, origin, atMs, confirmedMs: atMs, omits: [], ...side, ...state };
+  const found = { pointId, origin, atMs, confirmedMs: atMs, omits: listUnknownParts(query.added), ...side, ...state };
   return { usable: { evidence: { kind: endsEarlier ? 'point' : 'logs', ...found }, lastZxid } };
 }
 

@@ -458,7 +458,8 @@ async function reportJobEnd(
     printDenials(ended, options);
     throw ended.failure;
   }
-  if (folder !== null && ended.state === 'done') await recordExport(command, folder.folder, options.dataDirectory);
+  if (folder !== null && ended.state === 'done')
+    await recordExport(command, ended, folder.folder, options.dataDirectory);
   const jobResult = await addFailureHints(ended, sides, command);
 
   // Keep the job's folder for --resume only if the job has recorded some progress. Otherwise there is nothing to

@@ -29,12 +29,12 @@ export function toPastComparison(
   { connectionId, path, sinceMs, evidence }: SubtreeQuestion,
   label: string,
 ): CompareJobSpec {
-  const { file, below, zxid, omits } = evidence;
+  const { file, below, zxid, omits, modifiedMs } = evidence;
   const name = zxid === undefined ? { snapshot: label } : { at: zxid };
   const isPartial = omits.includes('znodes') || omits.includes('secrets');
   return {
     kind: 'compare',
-    a: { kind: 'file', file, below, ...name, isPast: true },
+    a: { kind: 'file', file, below, ...name, isPast: true, modifiedMs },
     b: { kind: 'live', connectionId, path },
     acl: true,
     ephemerals: false,

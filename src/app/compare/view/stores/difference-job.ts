@@ -22,7 +22,7 @@ export function buildJobToResolveDifferences(
     connectionId: target.connectionId,
     path: target.path,
     policy: 'overwrite',
-    removeExtra: true,
+    removeExtra: comparison.past?.isPartial !== true,
     only,
     ...(comparison.exclude && { exclude: comparison.exclude }),
     ...(comparison.counters === true && only.some(({ keepsAcl }) => !keepsAcl) && { keepCounters: true }),

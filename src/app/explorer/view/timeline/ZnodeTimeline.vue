@@ -132,7 +132,7 @@ function restore(row: TimelineRow | undefined): void {
       <SlotOutlet
         v-if="note.kind === 'locked'"
         :of="unlockBackupSlot"
-        :props="{ archive: note.origin.name ?? '', onUnlocked: () => state.reload(['logs']) }"
+        :props="{ archive: note.origin.name ?? '', onUnlocked: () => state.reload() }"
       />
       <Button v-else-if="note.kind === 'failed'" size="small" @click="state.reload()">{{ t('common.retry') }}</Button>
     </NoticeBar>

@@ -106,6 +106,7 @@ const FILE_RULES: FieldRules<Extract<TransferSourceOrTarget, { kind: 'file' }>> 
   config: MUST_BE_UNSET,
   snapshot: IRRELEVANT,
   isPast: IRRELEVANT,
+  modifiedMs: IRRELEVANT,
   at: MUST_BE_UNSET,
 };
 

@@ -59,6 +59,7 @@ export const exportFile: BackendTranslations<typeof exportFileMessages> = {
     notInFile: '文件中不存在节点 {path}',
     tooManyToBrowse: '{file} 中的节点超过 {limit} 个，无法浏览，但仍然可以导入',
     changedSinceOpened: '{file} 在打开后发生了变化，请重新打开',
+    replacedSinceChosen: '{file} 已被替换或删除，不再包含当时的状态',
     corruptZstd: 'zstd 数据在第 {offset} 字节之后已损坏',
     corruptCompression: '{format} 数据已损坏（{detail}）',
     truncatedCompression: '文件不完整：{format} 数据意外结束',
