@@ -1,6 +1,6 @@
 /** Tests the changes of a subtree since a time with every source of history, while another client writes to Apache's server. */
 
-import { cpSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
@@ -89,6 +89,18 @@ async function exportElsewhere(path: string, ...options: string[]): Promise<stri
   const file = join(home, 'export.jsonl');
   await runCommand(home, 'export', servers.connectString, path, '-o', file, ...options);
   return file;
+}
+
+/** Copies only the newest snapshot and log, as after a purge. They cover too few zxids to be compared by those. */
+function copyNewestFiles(dataDir: string, target: string): string {
+  const folder = join(dataDir, 'version-2');
+  const toZxid = (name: string): number => Number.parseInt(name.split('.')[1]!, 16);
+  for (const prefix of ['snapshot.', 'log.']) {
+    const names = readdirSync(folder).filter((name) => name.startsWith(prefix));
+    const newest = names.toSorted((a, b) => toZxid(a) - toZxid(b)).at(-1)!;
+    cpSync(join(folder, newest), join(target, newest));
+  }
+  return target;
 }
 
 /** Changes a tree of two levels at random, mostly as another client, and records what it has touched. */
@@ -362,7 +374,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the changes of a subt
     const { home, addSource, ask } = await openApp('/proof');
     const own = await exportElsewhere('/proof');
     const foreign = join(home, 'foreign.jsonl');
-    const staging = await startApacheStandalone({ config: { forceSync: 'no' } });
+    const staging = await startApacheStandalone({ config: { forceSync: 'no', snapCount: '4' } });
     onTestFinished(() => staging.stopAll());
     await runCommand(home, 'import', own, staging.connectString, '/proof');
     await runCommand(home, 'export', staging.connectString, '/proof', '-o', foreign);
@@ -370,6 +382,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the changes of a subt
 
     expect(await addSource(foreign, true)).toEqual({ outcome: 'contradicts', file: foreign, below: '' });
     expect(await addSource(staging.server(1).dataDir, true)).toMatchObject({ outcome: 'contradicts' });
+    await runCommand(home, 'sh', staging.connectString, '-c', 'set /proof/flag on; '.repeat(20));
+    const recent = copyNewestFiles(staging.server(1).dataDir, join(home, 'recent'));
+    expect(await addSource(recent)).toMatchObject({ outcome: 'contradicts' });
     expect(await addSource(OTHER_ARCHIVE)).not.toMatchObject({ outcome: 'added' });
     await other.create('/beside');
     expect(await addSource(await exportElsewhere('/beside'))).toMatchObject({ outcome: 'absent' });
@@ -419,6 +434,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the changes of a subt
     await takeSnapshot();
     await addSource(await exportElsewhere('/shop', '--redact'));
     expect((await ask(await markTime())).question.evidence.origin.kind).toBe('snapshot');
+  });
+
+  test('a nearer export without ACLs does not make a restored znode public', async () => {
+    await createTree('/private', { vault: 'x' });
+    const acl = [{ perms: 31, scheme: 'ip', id: '127.0.0.1' }];
+    await other.setAcl('/private/vault', acl);
+    const { app, addSource, ask, takeSnapshot } = await openApp('/private');
+    await takeSnapshot();
+    await addSource(await exportElsewhere('/private', '--no-acl'));
+    const sinceMs = await markTime();
+    await other.delete('/private/vault');
+
+    await restore(app, (await ask(sinceMs)).question, [{ path: 'vault', below: false }]);
+    expect(await other.getAcl('/private/vault')).toMatchObject({ acl });
   });
 
   test('the export of a selection restores its values', async () => {

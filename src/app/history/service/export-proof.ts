@@ -12,7 +12,7 @@ import { isInSubtree } from '#core/model/znode-path.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import type { NodeRecord } from '#core/transfer/record.ts';
 import { toServerPath, type TimelineQuery } from './history-source.ts';
-import { CLOCK_TOLERANCE_MS } from './stored-states.ts';
+import { CLOCK_TOLERANCE_MS, type StoredZnode } from './stored-states.ts';
 
 /** The first znodes of the file are compared too, because the whole subtree may have been deleted. */
 const MAX_LEADING_SAMPLES = 8;
@@ -45,7 +45,8 @@ async function sampleZnodes({ signal }: TimelineQuery, nodes: ExportedTree['node
   return { samples, hasPath: inSubtree > 0 };
 }
 
-function isContradiction(then: Stat, now: Stat, atMs: number | null): boolean {
+/** Whether a live stat cannot have followed from a stored one, whose file has the time `atMs`. */
+export function isContradiction(then: StoredZnode['stat'], now: Stat, atMs: number | null): boolean {
   if (then.czxid === 0n || now.czxid === 0n) return false;
   // A copy of an ensemble has the znodes of its original, but not the later writes.
   if (isSameZnode(then, now)) return now.mzxid < then.mzxid || (now.mzxid === then.mzxid && now.mtime !== then.mtime);

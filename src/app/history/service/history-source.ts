@@ -116,9 +116,12 @@ export function toClientPath({ connection }: TimelineQuery, serverPath: string):
   return isInSubtree(serverPath, chroot) ? `/${toRelativePath(chroot, serverPath)}` : '/';
 }
 
-/** Such a state can restore less than an older complete one, so it is a base only if there is no other. */
+/**
+ * Such a state can restore less than an older complete one, or with other ACLs. So it is a base only if there is no
+ * other. No restore needs the ephemeral znodes.
+ */
 export const isPartialState = ({ omits }: Pick<Evidence, 'omits'>): boolean =>
-  omits.includes('secrets') || omits.includes('znodes');
+  omits.some((each) => each !== 'ephemerals');
 
 /** After the ensemble at an address was replaced, the connection's fingerprint still describes the old one. */
 export const getLiveFingerprint = ({ binding, target }: ActiveEnsembleConnection): EnsembleTarget['fingerprint'] =>

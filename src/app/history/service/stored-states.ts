@@ -185,7 +185,7 @@ async function isUsable(state: StoredState): Promise<boolean> {
 }
 
 const hasEveryZnode = ({ omits, lacksUnreadable }: Pick<Evidence, 'omits' | 'lacksUnreadable'>): boolean =>
-  !isPartialState({ omits }) && lacksUnreadable !== true;
+  !omits.includes('secrets') && !omits.includes('znodes') && lacksUnreadable !== true;
 
 /** Returns the usable states up to the first complete one. Any further one has no other znode of that time. */
 async function takeUntilComplete(states: readonly StoredState[]): Promise<StoredState[]> {

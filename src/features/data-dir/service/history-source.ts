@@ -2,9 +2,11 @@
 
 import type { Evidence, LoggedZnode, SkippedEvidence } from '#app/history/contract/evidence.ts';
 import type { AddedSource, HistoryPoint, PointList } from '#app/history/contract/points.ts';
+import { isContradiction } from '#app/history/service/export-proof.ts';
 import { toServerPath, type AddedFile, type EvidenceQuery } from '#app/history/service/history-source.ts';
 import type { FormerZnode, HistorySource, SubtreeQuery, TimelineQuery } from '#app/history/service/history-source.ts';
 import { listUnknownParts, type KnownFiles } from '#app/history/service/known-files.ts';
+import { isSameZnode } from '#core/client/ensemble-fingerprint.ts';
 import { getStatIfReadable } from '#core/client/znode-existence.ts';
 import { toRelativePath } from '#core/model/relative-path.ts';
 import type { Stat } from '#core/model/stat.ts';
@@ -13,7 +15,7 @@ import { findFirstTransaction } from '../core/log-search.ts';
 import type { DataDirFileSystem } from '../core/ports.ts';
 import { listLoggedZnodes, locateState } from '../core/subtree-changes.ts';
 import { listContiguousTxnRanges } from '../core/summary.ts';
-import { listLogCoverage } from '../core/timeline-records.ts';
+import { listLogCoverage, readSnapshotZnodes } from '../core/timeline-records.ts';
 import type { DirQuery, LogTimelineSource } from './timeline-source.ts';
 
 interface DirOffer {
@@ -117,6 +119,17 @@ async function listFormerZnodes(logs: LogTimelineSource, query: SubtreeQuery): P
   });
 }
 
+/** The logs of another ensemble rarely cover this one's zxids, but its snapshot may have the same path. */
+async function isContradictedBySnapshot(query: DirQuery, live: Stat | null): Promise<boolean> {
+  const { dir, signal } = query;
+  const snapshot = dir.snapshots.at(-1);
+  if (snapshot === undefined || live === null) return false;
+
+  const path = toServerPath(query, query.path);
+  const stored = (await readSnapshotZnodes(dir, snapshot, [path], { signal }))?.get(path);
+  return stored !== undefined && !isSameZnode(stored.stat, live) && isContradiction(stored.stat, live, null);
+}
+
 async function addDataDir(
   logs: LogTimelineSource,
   { dataDisk, knownFiles }: AddingDeps,
@@ -137,7 +150,8 @@ async function addDataDir(
     const { problem } = await checkLogs(logs, dirQuery, root);
     const point = (await listSpans(dirQuery)).at(-1)?.point;
     if (point === undefined) return { outcome: 'absent', file };
-    if (problem === 'otherEnsemble') return { outcome: 'contradicts', file };
+    if (problem === 'otherEnsemble' || (problem !== null && (await isContradictedBySnapshot(dirQuery, root))))
+      return { outcome: 'contradicts', file };
     if (problem !== null && !request.isConfirmed) return { outcome: 'unproven', file };
 
     const { target } = connection;

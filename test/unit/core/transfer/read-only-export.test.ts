@@ -58,3 +58,10 @@ test('a stored export with the mark is imported with the warning', async () => {
   const sample = new URL('../../../vectors/stored/6f0a7079/outdated.jsonl', import.meta.url);
   expect(await importText(readFileSync(sample, 'utf8'), false)).toEqual([WARNING]);
 });
+
+test.for([true, false])('History offers to delete what an export lacks, unless it is outdated: %s', async (isOld) => {
+  const a = createExportFileSubtreeRef(new MemoryExportFile(encodeUtf8((await exportTree(isOld)).text)));
+  const b = createLiveEnsembleSubtreeRef(createFakeEnsembleWithRandomTree(1, 12).source(), '/src');
+  const { items } = await runTransferJob({ kind: 'compare', a, b, past: { sinceMs: 0, isPartial: false } });
+  expect(items.some(({ action, cannotRestore }) => action === 'create' && cannotRestore !== true)).toBe(!isOld);
+});
