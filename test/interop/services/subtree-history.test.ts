@@ -578,7 +578,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the changes of a subt
     await createTree('/listed', { flag: 'on' });
     const { app, home, znode, takeSnapshot, listPoints } = await openApp('/listed');
     const toFile = (name: string): string => join(home, `${name}.jsonl`);
-    const [window, panel, shell, command] = [toFile('window'), toFile('panel'), toFile('shell'), toFile('command')];
+    const window = toFile('window');
+    const panel = toFile('panel');
+    const shell = toFile('shell');
+    const command = toFile('command');
     const toCopy = (file: string): string => `cp -r /listed json://${file.replaceAll('/', '!')}/`;
     const work = { ...EXPORT, ...znode, file: window };
     await waitForJob(app, await app.call('jobs.read', { work, dryRun: false }));
