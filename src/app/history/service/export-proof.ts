@@ -12,7 +12,7 @@ import { isInSubtree } from '#core/model/znode-path.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import type { NodeRecord } from '#core/transfer/record.ts';
 import { toServerPath, type TimelineQuery } from './history-source.ts';
-import { CLOCK_TOLERANCE_MS } from './stored-states.ts';
+import { CLOCK_TOLERANCE_MS, type StoredZnode } from './stored-states.ts';
 
 /** The first znodes of the file are compared too, because the whole subtree may have been deleted. */
 const MAX_LEADING_SAMPLES = 8;
@@ -22,6 +22,7 @@ export interface ExportedTree {
   /** The path of the export's root on the server. */
   readonly root: string;
   readonly atMs: number | null;
+  readonly zxid?: bigint | null;
   readonly nodes: AsyncIterable<readonly NodeRecord[]>;
 }
 
@@ -44,7 +45,8 @@ async function sampleZnodes({ signal }: TimelineQuery, nodes: ExportedTree['node
   return { samples, hasPath: inSubtree > 0 };
 }
 
-function isContradiction(then: Stat, now: Stat, atMs: number | null): boolean {
+/** Whether a live stat cannot have followed from a stored one, whose file has the time `atMs`. */
+export function isContradiction(then: StoredZnode['stat'], now: Stat, atMs: number | null): boolean {
   if (then.czxid === 0n || now.czxid === 0n) return false;
   // A copy of an ensemble has the znodes of its original, but not the later writes.
   if (isSameZnode(then, now)) return now.mzxid < then.mzxid || (now.mzxid === then.mzxid && now.mtime !== then.mtime);
@@ -55,7 +57,7 @@ function isContradiction(then: Stat, now: Stat, atMs: number | null): boolean {
 }
 
 /** Compares a sample of an export with the live stats. The queried znode must be in the subtree of its root. */
-export async function compareExportWithEnsemble(query: TimelineQuery, { root, atMs, nodes }: ExportedTree) {
+export async function compareExportWithEnsemble(query: TimelineQuery, { root, atMs, zxid, nodes }: ExportedTree) {
   const { connection, signal } = query;
   const { client } = connection;
   const chroot = client.chroot || '/';
@@ -72,7 +74,9 @@ export async function compareExportWithEnsemble(query: TimelineQuery, { root, at
       exported: stat,
       live: await getStatIfReadable(client.bulk, path, { signal }),
     }));
+  // A copy of the ensemble can have the same stats in the whole sample. Its later transactions still reveal it.
   const contradicts = (pairs: Awaited<ReturnType<typeof readPairs>>): boolean =>
+    (zxid ?? 0n) > client.lastZxid ||
     pairs.some(({ exported, live }) => live != null && isContradiction(exported, live, atMs));
 
   let pairs = await readPairs();
