@@ -36,6 +36,8 @@ function startApp(backups = createMemoryDocumentStore(), profiles = createMemory
     checkRecipient: unused,
     generateKey: unused,
     describe: async (archive) => (archive === '/of-shop' ? SHOP_ARCHIVE : null),
+    hasOnlyStates: unused,
+    listStates: unused,
     unlock: unused,
     async runWorker(name, request, { signal }) {
       if (name === 'verify') throw new UsageError('BadOptions', 'wrong key');
