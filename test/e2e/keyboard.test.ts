@@ -2,8 +2,9 @@
 
 import { gzipSync } from 'node:zlib';
 import type { Locator, Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
+import { startFaultProxy } from '../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import { listAvailableCommands } from './support/window-reuse.ts';
@@ -142,8 +143,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the keybo
     await expectValue('/day/retries', '');
     await page.getByRole('dialog').waitFor({ state: 'detached' });
 
-    // Switch connections.
-    await type(page, '{Mod+k}orders');
+    // Switch connections. One that is open comes before a command, such as Export.
+    await type(page, '{Mod+k}or');
     await page.getByRole('option', { name: 'Switch to orders', selected: true }).waitFor();
     await type(page, '{Enter}');
     await waitForFocus(page.getByRole('tree', { name: 'Znodes on orders' }));
@@ -173,6 +174,34 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the keybo
     await waitForFocus(getValueEditor(page, '/a'));
     await type(page, '{Control+PageDown}');
     await waitForFocus(getValueEditor(page, '/b'));
+  });
+
+  test('Enter enters the editor before the tree has the row, and the focus follows to the side', async () => {
+    await create({ '/far': '', '/far/away': 'text' });
+    const link = await startFaultProxy({ port: suite.server.clientPort });
+    onTestFinished(() => link.close());
+    const { page } = await suite.openShared(link.connectString);
+    await getTreeRow(page, '/far').waitFor();
+
+    link.blackhole('toClient');
+    await getPathField(page).fill('/far/away');
+    await type(page, '{Enter}{Enter}o');
+    await link.heal();
+    await waitForEditorText(page, '/far/away', 'otext');
+    await runPaletteCommand(page, 'Revert unsaved changes');
+
+    await runPaletteCommand(page, 'Open to the side');
+    await waitForFocus(getValueEditor(page, '/far/away'));
+  });
+
+  test('a dialog whose input is discarded returns the focus', async () => {
+    const { page } = await suite.openShared();
+    await waitForFocus(getTreeWidget(page));
+    await runPaletteCommand(page, 'New connection…');
+    await page.getByRole('dialog').getByLabel('Name', { exact: true }).fill('discarded');
+    await type(page, '{Escape}');
+    await page.getByRole('button', { name: 'Discard' }).click();
+    await waitForFocus(getTreeWidget(page));
   });
 
   test('a held Enter stays in the tree, and a right-clicked row is marked behind a view', async () => {

@@ -216,6 +216,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await captureScreenshotVariants(app, page, 'lab-cluster-no-quorum');
     await getClusterServerRow(page, `127.0.0.1:${newLeaderPort}`).getByRole('button', { name: 'Start' }).click();
     await area.getByText('2 of 3 servers online').waitFor();
+    await getClusterServerRow(page, `127.0.0.1:${newLeaderPort}`).locator('.name:focus').waitFor();
     await waitUntilConnected(page);
     const names = getStatusLine(page).locator('.server .name');
     expect(await names.allTextContents()).toEqual(['Server 1', 'Server 2', 'Server 3']);

@@ -79,7 +79,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     await getValueEditor(page, '/limits').focus();
     await page.keyboard.press('ControlOrMeta+Home');
     await page.keyboard.type('base_');
-    await page.getByText('To leave the editor, press Escape and then Tab').last().waitFor();
+    await page.getByText('To leave, press Escape and then Tab').last().waitFor();
     const confirmation = page.getByRole('dialog', { name: /^Save \/.*limits\?$/ });
     await page.keyboard.press('ControlOrMeta+s');
     await confirmation.getByText('Now: version 0, 22 B').waitFor();

@@ -59,6 +59,13 @@ function moveFocus(event: KeyboardEvent, step: number): void {
   const buttons = [...(button.closest('[role=table]')?.querySelectorAll<HTMLElement>('.name') ?? [])];
   buttons[buttons.indexOf(button) + step]?.focus();
 }
+
+/** The button disappears once the server runs, so the server's name takes the focus. */
+function recover(event: Event, { controls }: DisplayedServer): void {
+  const button = event.currentTarget as HTMLElement;
+  button.closest('.server')?.querySelector<HTMLElement>('.name')?.focus();
+  void controls?.recovery?.run();
+}
 </script>
 
 <template>
@@ -138,12 +145,7 @@ function moveFocus(event: KeyboardEvent, step: number): void {
               >
                 {{ t('cluster.unreached.enter') }}
               </button>
-              <button
-                v-if="server.controls?.recovery"
-                type="button"
-                class="link"
-                @click.stop="server.controls.recovery.run()"
-              >
+              <button v-if="server.controls?.recovery" type="button" class="link" @click.stop="recover($event, server)">
                 {{ server.controls.recovery.label }}
               </button>
               <span v-if="server.lastKnownText" class="last-known"

@@ -59,6 +59,7 @@ const sizeTitle = computed(() =>
       v-if="problem"
       type="button"
       class="problem hstack gap-1 text-warning truncate"
+      :title="problem.text"
       @click="emit('goTo', problem.line, problem.column)"
     >
       <TriangleAlert :size="12" aria-hidden="true" />

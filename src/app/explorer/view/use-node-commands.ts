@@ -15,6 +15,7 @@ import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import { useNodeStore } from '../../znodes/view/stores/node.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useTreeStore } from '../../tree/view/stores/tree.ts';
+import { focusEditor } from '../../workbench/view/editor-focus.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
 import { useStartWatch } from '../../watches/view/use-start-watch.ts';
@@ -108,7 +109,10 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
     copyData: (node) => void copyData(node),
     copyLink: ({ connectionId, path }) => copyLink(connectionId, path),
     openInNewTab: ({ connectionId, path }) => workbench.openNode(connectionId, path, true),
-    openBeside: ({ connectionId, path }) => workbench.openBeside(connectionId, path),
+    openBeside({ connectionId, path }) {
+      workbench.openBeside(connectionId, path);
+      focusEditor();
+    },
     toggleFavourite: ({ connectionId, path }) => useBookmarksStore().toggleFavourite(connectionId, path),
     removeRoot: ({ connectionId, path }) => trees.of(connectionId).removeRoot(path),
   };

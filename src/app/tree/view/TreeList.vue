@@ -9,6 +9,7 @@ import { escapeForDisplay } from '#core/model/display-escape.ts';
 import type { RowSelection } from '../../shared/view/base/row-selection.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
+import { getPressedShortcut } from '../../shared/view/stores/commands.ts';
 import { getZnodePathFromRowKey, type ZnodeTreeController } from './stores/tree.ts';
 import VirtualList from '../../shared/view/components/base/VirtualList.vue';
 import type { TreeDecorations } from './decorations.ts';
@@ -169,12 +170,22 @@ function previewCursorRow(): void {
   isPreviewPending = false;
 }
 
+/** On a slow link, a znode from the command box is open before the tree has its row. Enter must not wait for that. */
+function enterUnlistedZnode(event: KeyboardEvent): boolean {
+  if (event.repeat || getPressedShortcut(event) !== 'Enter') return false;
+  if (selected === null || tree.cursor.value !== selected || tree.rowOf(selected) !== -1) return false;
+
+  emit('open', selected, true);
+  emit('enter');
+  return true;
+}
+
 function onKey(event: KeyboardEvent): void {
   const before = tree.cursor.value;
   const rowBefore = active.value;
   // The parent passes a changed selection back only with the next render, so `selection` is still the old one here.
   const isSelecting = selectionHandlers.handleKey(event);
-  const isHandled = isSelecting || handleKey(event);
+  const isHandled = isSelecting || enterUnlistedZnode(event) || handleKey(event);
   isPreviewPending = !isSelecting && (isPreviewPending || tree.cursor.value !== before);
   if (active.value !== rowBefore) direction = active.value > rowBefore && event.key !== 'ArrowUp' ? 1 : -1;
   // A held key previews only the row on which it is released, so that it does not read every znode on the way.

@@ -194,13 +194,24 @@ for (const { tag } of languages) useCommandHandler(`language.${tag}`, () => chan
 }
 
 .window-footer:has(.toast) > .status-bar {
-  max-width: calc(100% - 320px);
+  --toast-room: 320px;
+
+  max-width: calc(100% - var(--toast-room));
 }
 
 /* This is room for about 60 letters and an action. */
 @media (min-width: 1200px) {
   .window-footer:has(.toast) > .status-bar {
-    max-width: calc(100% - 480px);
+    --toast-room: 480px;
+  }
+}
+
+/* The status keeps the room that a short notification does not need. */
+@supports (flex-basis: calc-size(auto, size)) {
+  .window-footer:has(.toast) > .status-bar {
+    flex-basis: calc-size(max-content, min(size, 100% - var(--toast-room)));
+    min-width: 0;
+    max-width: none;
   }
 }
 </style>

@@ -153,7 +153,7 @@ function findNameOffer(connectionId: string, input: string, typed: TypedPath | n
 
   // A znode that only the automatic read has found, such as `health-checker`, must not take Enter from a command.
   const leading = byTitle.length > 0 ? findPaths(connectionId, query, typed, { skipsAutomaticList: true }).sure : sure;
-  const matches: PathFieldChoice[] = [...new Set([...leading, ...byTitle.map(toAction), ...sure, ...open])];
+  const matches: PathFieldChoice[] = [...new Set([...leading, ...open, ...byTitle.map(toAction), ...sure])];
   // An abbreviation and Enter must not start the scan of a tree that may be large.
   const prefersGuesses = guesses.length > 0 && !coversTree(usePathListsStore().of(connectionId));
   const rest = matches.length > 0 || prefersGuesses ? [...guesses, ...scans] : [...scans, ...guesses];
@@ -165,7 +165,7 @@ function findNameOffer(connectionId: string, input: string, typed: TypedPath | n
   // The tree keeps the root's children current, so a match for a single name need not wait.
   const mayBeOutranked = isChecking && text.includes('/') && leading[0] !== typed.path;
   if (leading.length > 0) return { ...offer, preselects: true, isPending: mayBeOutranked };
-  if (byTitle.length > 0) return { ...offer, preselects: isSafeDefault(byTitle[0]) };
+  if (byTitle.length > 0) return { ...offer, preselects: open.length > 0 || isSafeDefault(byTitle[0]) };
   const isPending = isChecking || useAutomaticPathListsStore().isReading(connectionId);
   const prefersSearch = scans.length > 0 && progress === null && !prefersGuesses;
   return { ...offer, preselects: open.length > 0 || prefersSearch, isPending };

@@ -23,6 +23,7 @@ import {
   Scissors,
   SquarePlus,
   Star,
+  Tag,
   Trash2,
   Undo2,
   Users,
@@ -288,7 +289,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     ],
   },
   copyPath: { icon: Copy, keys: ['Mod+Shift+C'], when: hasCommandTargetZnode, menu: 'node:copy' },
-  copyName: { when: hasCommandTargetZnode, menu: 'node:copy' },
+  copyName: { icon: Tag, when: hasCommandTargetZnode, menu: 'node:copy' },
   copyData: {
     icon: FileText,
     when: hasCommandTargetZnode,

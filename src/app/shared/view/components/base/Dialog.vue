@@ -13,7 +13,7 @@ import {
   DialogRoot,
   DialogTitle,
 } from 'reka-ui';
-import { provide, ref, useTemplateRef, watch } from 'vue';
+import { onUnmounted, provide, ref, useTemplateRef, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { dialogTitleSlot } from '../../stores/dialogs.ts';
 import { DIALOG_WARNING_KEY } from './dialog-warning.ts';
@@ -99,6 +99,10 @@ watch(
   },
   { flush: 'post' },
 );
+
+// The library does not return the focus if a question on top of the dialog closes together with it.
+const opener = document.activeElement as HTMLElement | null;
+onUnmounted(() => setTimeout(() => document.activeElement === document.body && opener?.focus()));
 
 function preventCloseIfPersistent(event: Event): void {
   if (persistent) event.preventDefault();

@@ -76,7 +76,7 @@ export const nodeDataTexts = {
     'Too large to save: {size} bytes, which exceeds the request limit by {over} bytes. Set jute.maxbuffer to {needed} or more on every server and restart the servers. Then set the same value in this connection’s settings (currently {limit}). Your changes are still in the editor.',
   settings: 'Connection settings…',
   more: 'More data actions',
-  exitHint: 'To leave the editor, press Escape and then Tab',
+  exitHint: 'To leave, press Escape and then Tab',
   leaving: 'Press Tab to leave the editor',
   cursor: 'Ln {line}, Col {column}',
   offset: 'Offset {offset}',
