@@ -74,6 +74,8 @@ export async function saveScreenshot(page: Page, name: string, clip?: PageScreen
  */
 export async function captureScreen(window: SheetWindow, name: string): Promise<void> {
   const { page } = window;
+  // A view that a command has opened has a focus ring around all of it.
+  await page.evaluate(() => document.querySelector<HTMLElement>('.page:focus')?.blur());
   await page.mouse.move(0, 0);
   await page.waitForTimeout(SETTLE_MS);
   for (const variant of SELECTED_VARIANTS) {

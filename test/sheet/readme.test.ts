@@ -106,6 +106,7 @@ test('ensemble', async () => {
   await waitForText('held by');
   await waitForText('Partition orders-1 is offline');
   await waitForText(/Requests\/s\s*\d/);
+  await page.locator('.page:focus').blur();
   await page.mouse.move(0, 0);
   await capture('ensemble');
 });
