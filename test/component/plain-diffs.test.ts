@@ -93,3 +93,15 @@ test.each([
   await show(() => h(NodeDiff, { ...sides, path: '/a', labelA: 'Now', labelB: 'After' }));
   expect(document.querySelector('.acls') !== null).toBe(isShown);
 });
+
+test.each([
+  ['the same user', 'app:hash', false],
+  ['another user', 'ops:hash', true],
+])('a diff marks an ACL with hidden hashes only if something visible differs: %s', async (_, id, isMarked) => {
+  const { show } = await openWindow();
+  const exported = [{ perms: 31, id: { scheme: 'digest', id } }];
+  const sides = { a: { ...toNode('a'), acl: exported }, b: { ...toNode('b'), acl: MASKED } };
+  await show(() => h(NodeDiff, { ...sides, path: '/a', labelA: 'Export', labelB: 'Now' }));
+  const marks = ['.acls.leading', '.acls.differ', '.acls .widens'].map((each) => document.querySelector(each) !== null);
+  expect(marks).toEqual([isMarked, isMarked, isMarked]);
+});

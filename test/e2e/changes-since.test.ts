@@ -267,6 +267,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
       .click();
     await (await chooser).setFiles(file);
     await toggleReviewRow(page, 'pool.size');
+    // The three rows leave the rest of the height to the diff.
+    const measure = async (selector: string) => (await getSubtreeChanges(page).locator(selector).boundingBox())!.height;
+    expect(await measure('.diff')).toBeGreaterThan(await measure('.compare-table'));
     await getRestoreButton(page).click();
 
     await ui.retryUntilPasses(async () =>
@@ -350,6 +353,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await ui.navigateToNode(page, '/kept/quiet');
     await openHistory(page, '/kept');
     await page.getByRole('radio', { name: 'Subtree changes' }).click();
+    await suite.other.create('/kept/late');
+    await getSubtreeChanges(page).getByRole('button', { name: 'Refresh' }).click();
+    await getDifferenceRow(page, 'late').waitFor();
     await getRestoreButton(page)
       .and(page.getByRole('button', { name: 'Restore 1 znode' }))
       .click();
@@ -358,6 +364,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await suite.other.run("zk.delete('/kept', recursive=True)");
     await choosePoint(page, /^Snapshot/);
     await getDifferenceRow(page, 'quiet').getByText('Deleted').waitFor();
+    expect((await readRows(page, 'Differences'))[0]).toMatch(/^\/kept\s/);
     await captureScreenshotVariants(app, page, 'changes-deleted-root');
     await page.getByRole('checkbox', { name: 'Select all differences' }).click();
     await getRestoreButton(page).click();

@@ -53,12 +53,17 @@ const columns = computed((): VirtualTableColumn<CompareRow>[] => {
     label: side.name,
     text: (row: CompareRow) => formatCopiedValue(row, side),
   }));
-  const isLast = (row: CompareRow): boolean => trailing.length === 0 && !hasValues(row);
+  const isLast = (row: CompareRow): boolean => showsValues.value && trailing.length === 0 && !hasValues(row);
   return [
     ...leading.map((note) => (note === leading.at(-1) ? { ...note, isLast } : note)),
     ...(showsValues.value ? values : []),
     ...trailing,
   ];
+});
+/** The path inside a snapshot is relative to its root, and need not exist in the ensemble. */
+const root = computed(() => {
+  const { source } = sides[0];
+  return resolveSidePath(source.kind === 'file' && source.isPast ? sides[1] : sides[0], '');
 });
 const visibleRange = shallowRef<readonly [number, number]>([0, 12]);
 const summaries = useDifferenceSummaries(
@@ -124,7 +129,7 @@ function getPartName(row: CompareRow): string | undefined {
     :check-state-of="checkStateOf"
     :is-in-select-all="isInSelectAll"
     :part-name-of="getPartName"
-    :root="resolveSidePath(sides[0], '')"
+    :root="root"
     @check="emit('check', $event)"
     @open="emit('open', $event)"
     @shown="(first, last) => (visibleRange = [first, last])"

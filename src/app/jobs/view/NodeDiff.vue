@@ -4,7 +4,7 @@
  */
 import { computed } from 'vue';
 import { matchAcls, widensAccess } from '#core/model/acl-comparison.ts';
-import { formatAcl } from '#core/model/acl.ts';
+import { formatAcl, hasMaskedDigest } from '#core/model/acl.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { isPropertiesName } from '#core/values/properties-text.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
@@ -92,12 +92,18 @@ const formatNodeAcl = (node: TransferZnodeDetails | null): string => {
 const acls = computed(() => ({ a: formatNodeAcl(a), b: formatNodeAcl(b) }));
 /** An ACL that is fully known and the same on both sides says nothing about the difference. */
 const showsAcls = computed(() => (a !== null || b !== null) && matchAcls(a?.acl ?? null, b?.acl ?? null) !== 'same');
+/** An administrator's export has the digest hashes that the server hides from this session. That is no change. */
+const onlyHidesHashes = computed(
+  () => a?.acl != null && b?.acl != null && hasMaskedDigest(b.acl) && matchAcls(a.acl, b.acl) === 'unknown',
+);
+const aclsDiffer = computed(() => acls.value.a !== acls.value.b && !onlyHidesHashes.value);
 /** A new znode is compared with its source. An unknown ACL may have been stricter. */
 const mayWidenAccess = computed(() => {
+  if (onlyHidesHashes.value) return false;
   const before = a ? a.acl : sourceAcl;
   return b?.acl != null && before !== undefined && (before === null || widensAccess(before, b.acl));
 });
-const leadsWithAcls = computed(() => (a && b ? acls.value.a !== acls.value.b : mayWidenAccess.value));
+const leadsWithAcls = computed(() => (a && b ? aclsDiffer.value : mayWidenAccess.value));
 const omittedAcl = computed(() =>
   sourceAcl && b?.acl && matchAcls(sourceAcl, b.acl) === 'different' ? sourceAcl.map(formatAcl).join(', ') : null,
 );
@@ -120,7 +126,7 @@ const omittedAcl = computed(() =>
       }}</Button>
       <slot />
     </DiffFrame>
-    <div v-if="showsAcls" class="acls" :class="{ differ: acls.a !== acls.b, leading: leadsWithAcls }">
+    <div v-if="showsAcls" class="acls" :class="{ differ: aclsDiffer, leading: leadsWithAcls }">
       <template v-if="isAclOnly">
         <p>{{ labelA }}</p>
         <p>{{ labelB }}</p>

@@ -11,34 +11,40 @@ import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
+import Spinner from '#app/shared/view/components/base/Spinner.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import CompareResult from '../CompareResult.vue';
-import { describePastResult, explainRow, formatChangeTime } from './change-text.ts';
+import { describePastResult, explainRow, formatChangeTime, hasOnlyLostChildren } from './change-text.ts';
 import { openHistory } from './open-history.ts';
 import { useSubtreeChanges } from './use-subtree-changes.ts';
 
-const { connectionId, path, sinceMs, evidence } = defineProps<{
+const question = defineProps<{
   connectionId: string;
   path: string;
   sinceMs: number;
   evidence: Evidence;
 }>();
-const emit = defineEmits<{ unusable: [kind: 'absent' | 'partial' | 'failed'] }>();
+const emit = defineEmits<{ unusable: [kind: 'absent' | 'partial' | 'failed']; addSource: [] }>();
 const { t, count } = useText();
-const question = { connectionId, path, sinceMs, evidence };
 const { job, spec, sides, differences, isRunning, isOutdated, failure, run, cancel, ...answer } =
   useSubtreeChanges(question);
 const { further, furtherFailure, showsEarlier, earlierCount } = answer;
-const past = computed(() => describePastResult(question, further.value, earlierCount.value > 0));
+const past = computed(() =>
+  describePastResult(question, further.value, differences.list.znodes.value, earlierCount.value > 0),
+);
 
 /** A comparison names its znodes from its own root. */
 const warnings = computed(() =>
-  job.value?.warnings?.map((each) => ({ ...each, paths: each.paths.map((own) => toAbsolutePath(path, own.slice(1))) })),
+  job.value?.warnings?.map((each) => ({
+    ...each,
+    paths: each.paths.map((own) => toAbsolutePath(question.path, own.slice(1))),
+  })),
 );
 
 const problem = computed(() => failure.value ?? job.value?.failure ?? null);
 watch(problem, (now) => {
+  const { evidence } = question;
   if (now?.code === 'NoNode' || now?.code === 'NotInFile')
     emit('unusable', evidence.lacksUnreadable || evidence.omits.includes('znodes') ? 'partial' : 'absent');
 });
@@ -79,10 +85,18 @@ watch(problem, (now) => {
           v-model="showsEarlier"
           :label="count('changesSince.showEarlier', earlierCount, { time: formatChangeTime(sinceMs) })"
         />
+        <span v-if="isRunning" class="hstack text-note">
+          <Spinner />
+          <span class="numeric">{{ count('changesSince.live.progress', job.nodes) }}</span>
+          <Button size="small" variant="ghost" @click="cancel">{{ t('jobs.job.cancel') }}</Button>
+        </span>
       </template>
       <template #row-note="{ row }">
         <NoticeBar v-if="explainRow(row)" :text="explainRow(row) ?? ''">
-          <Button size="small" @click="openHistory(connectionId, toAbsolutePath(path, row.path), 'versions')">{{
+          <Button v-if="hasOnlyLostChildren(row)" size="small" @click="emit('addSource')">{{
+            t('changesSince.addSource')
+          }}</Button>
+          <Button v-else size="small" @click="openHistory(connectionId, toAbsolutePath(path, row.path), 'versions')">{{
             t('changesSince.showVersions')
           }}</Button>
         </NoticeBar>

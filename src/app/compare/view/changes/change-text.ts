@@ -110,7 +110,11 @@ function describeSettingTime(
   return countWrites(item) === 1 ? '' : formatChangeTime(toMs);
 }
 
-function listChangeColumns(question: SubtreeQuestion, further: FurtherEvidence | null): NoteColumn[] {
+function listChangeColumns(
+  question: SubtreeQuestion,
+  further: FurtherEvidence | null,
+  znodes: readonly CompareRow[],
+): NoteColumn[] {
   function describe(row: CompareRow) {
     if (row.kind === 'setting')
       return { time: describeSettingTime(row, question, further), author: '', details: undefined };
@@ -125,7 +129,8 @@ function listChangeColumns(question: SubtreeQuestion, further: FurtherEvidence |
     title: (row) => describe(row)?.details,
   });
 
-  const hasAuthors = further !== null && further.authors.own.size + further.authors.logged.size > 0;
+  const isRecorded = ({ path }: CompareRow) => further?.authors.own.has(path) || further?.authors.logged.has(path);
+  const hasAuthors = znodes.some((row) => isRecorded(row) && describe(row)?.author);
   return hasAuthors ? [toColumn('time'), toColumn('author')] : [toColumn('time')];
 }
 
@@ -148,12 +153,16 @@ function describePastRow(row: CompareRow, text: string, question: SubtreeQuestio
   return [...(hasDifference ? [text] : []), ...texts].filter(Boolean).join(' · ');
 }
 
+export const hasOnlyLostChildren = ({ item: { action, facts = [] } }: CompareRow): boolean =>
+  action !== 'remove' && facts.every((fact) => fact === 'lostChildren');
+
 /** Says why a row cannot be ticked. It returns undefined for any other row. */
-export function explainRow({ item: { action, kind, facts = [], cannotRestore } }: CompareRow): string | undefined {
+export function explainRow(row: CompareRow): string | undefined {
+  const { kind, facts = [], cannotRestore } = row.item;
   if (cannotRestore !== true && !facts.includes('omitted')) return undefined;
   if (kind === 'ephemeral') return t('changesSince.why.ephemeral');
   if (facts.includes('lockedOut') || facts.includes('unreadable')) return t('changesSince.why.unreadable');
-  if (action !== 'remove' && facts.every((fact) => fact === 'lostChildren')) return t('changesSince.why.lostChildren');
+  if (hasOnlyLostChildren(row)) return t('changesSince.why.lostChildren');
   return t('changesSince.why.noValue');
 }
 
@@ -161,12 +170,13 @@ export function explainRow({ item: { action, kind, facts = [], cannotRestore } }
 export function describePastResult(
   question: SubtreeQuestion,
   further: FurtherEvidence | null,
+  znodes: readonly CompareRow[],
   hasEarlier: boolean,
 ): PastResult {
   const { evidence, sinceMs } = question;
   const omitted = evidence.omits.map((each) => t(`changesSince.omissions.${each}`));
   return {
-    notes: listChangeColumns(question, further),
+    notes: listChangeColumns(question, further, znodes),
     hint: t('changesSince.selectHint'),
     allClear: t(hasEarlier ? 'changesSince.allEarlier' : 'changesSince.none', { time: formatChangeTime(sinceMs) }),
     uncompared:

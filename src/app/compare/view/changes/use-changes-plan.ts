@@ -62,7 +62,6 @@ export function useChangesPlan(connectionId: string, path: string) {
   function loadPlan(sinceMs: number, unusable: Unusable): void {
     const isProduction = connections.byId.get(connectionId)?.environment === 'production';
     const choice = { pointId: since.value?.pointId, without: unusable.map(({ pointId }) => pointId) };
-    clear();
     void load(async (signal) => {
       const planned = await planChanges({ connectionId, path, sinceMs, ...choice }, signal);
       let valueBytes: number | null = null;
@@ -77,15 +76,17 @@ export function useChangesPlan(connectionId: string, path: string) {
     });
   }
 
+  /** A comparison stays on screen meanwhile, and keeps its ticks if its base is chosen again. */
   function refresh(): void {
     const time = since.value?.time ?? null;
     const sinceMs = typeof time === 'string' ? resolveTime(time) : time;
-    if (sinceMs === null) clear();
-    else loadPlan(sinceMs, []);
+    if (!plan.value?.evidence) clear();
+    if (sinceMs !== null) loadPlan(sinceMs, []);
   }
 
   /** Null returns to the state before the first choice. */
   function choose(time: ChosenTime | null): void {
+    if (time?.time !== since.value?.time || time?.pointId !== since.value?.pointId) clear();
     since.value = time;
     refresh();
   }
@@ -93,12 +94,14 @@ export function useChangesPlan(connectionId: string, path: string) {
   /** Lets the next source answer, or else the live stats. */
   function skipEvidence(kind: SkippedEvidence['kind']): void {
     if (!plan.value?.evidence) return;
+    const tried = plan.value;
     const { evidence, sinceMs, unusable } = plan.value;
     const note = { kind, origin: evidence.origin };
+    clear();
 
     // A znode that did not exist then is missing from each of 200 older snapshots too.
     if (kind === 'absent' || unusable.length + 1 === MAX_TRIED_SOURCES)
-      plan.value = { ...plan.value, evidence: null, skipped: [...plan.value.skipped, note] };
+      plan.value = { ...tried, evidence: null, skipped: [...tried.skipped, note] };
     else loadPlan(sinceMs, [...unusable, { pointId: evidence.pointId, note }]);
   }
 

@@ -32,19 +32,26 @@ async function readFurtherEvidence(
   if (!signal.aborted) onRead({ authors, deleted, settingTimes });
 }
 
+/** @param question It is reactive, but its base must stay the same file and zxid. */
 export function useSubtreeChanges(question: SubtreeQuestion) {
   const { t } = useText();
   const jobs = useJobsStore();
   const comparison = useComparison(question.connectionId, undefined);
   const { job, draft, resultKey, isRunning, run } = comparison;
 
-  const work = toPastComparison(question, formatBaseLabel(question.evidence));
+  const work = computed(() => toPastComparison(question, formatBaseLabel(question.evidence)));
   const sides = computed((): [ComparisonSide, ComparisonSide] => {
     const label = { badgeId: undefined, isLabel: true } as const;
     const time = formatChangeTime(question.evidence.atMs);
     return [
-      { key: 'a', source: work.a, name: time, ...label, onlyLabel: t('changesSince.kinds.delete') },
-      { key: 'b', source: work.b, name: t('changesSince.now'), ...label, onlyLabel: t('changesSince.kinds.create') },
+      { key: 'a', source: work.value.a, name: time, ...label, onlyLabel: t('changesSince.kinds.delete') },
+      {
+        key: 'b',
+        source: work.value.b,
+        name: t('changesSince.now'),
+        ...label,
+        onlyLabel: t('changesSince.kinds.create'),
+      },
     ];
   });
 
@@ -90,8 +97,13 @@ export function useSubtreeChanges(question: SubtreeQuestion) {
     if (job.value && isRunning.value) jobs.control(job.value.jobId, 'cancel').catch(() => undefined);
   }
 
-  draft.value = work;
-  const starting = run();
+  let starting = Promise.resolve();
+  function start(): void {
+    draft.value = work.value;
+    starting = run();
+  }
+  // Each refresh finds the evidence again.
+  watch(() => question.evidence, start, { immediate: true });
   onBeforeUnmount(() => void starting.then(cancel));
 
   return { ...comparison, sides, differences, further, furtherFailure, showsEarlier, earlierCount, cancel };

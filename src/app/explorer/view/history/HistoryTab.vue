@@ -95,7 +95,7 @@ const pointMenu = computed(() => {
   <div class="history-tab">
     <NodeTabToolbar v-if="known">
       <Button class="tool" size="small" variant="ghost" :icon="FilePlus" @click="isAddingSource = true">{{
-        t('timeline.source.add')
+        t('changesSince.addSource')
       }}</Button>
       <Button
         v-for="{ label, icon, run } in historyButtonExtensions.items"

@@ -18,6 +18,7 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
+import Spinner from '#app/shared/view/components/base/Spinner.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { unlockBackupSlot } from '#app/znodes/view/extensions.ts';
@@ -42,11 +43,12 @@ const { since, plan, failure, busy, needsConsent, accept, refresh, skipEvidence 
     <ErrorNote v-else-if="failure" :failure="failure" :title="t('changesSince.failed')">
       <Button size="small" @click="refresh">{{ t('common.retry') }}</Button>
     </ErrorNote>
-    <LoadingIndicator v-else-if="busy" class="placeholder" :text="t('changesSince.finding')" />
+    <LoadingIndicator v-else-if="busy && !plan" class="placeholder" :text="t('changesSince.finding')" />
     <template v-else-if="plan">
       <div class="evidence hstack">
         <p class="text-note selectable" role="status" :title="plan.evidence?.file">{{ describeEvidence(plan) }}</p>
         <slot name="actions" />
+        <Spinner v-if="busy" />
       </div>
       <NoticeBar
         v-for="(note, at) in plan.skipped"
@@ -65,7 +67,7 @@ const { since, plan, failure, busy, needsConsent, accept, refresh, skipEvidence 
         <Button v-if="plan.laterMs !== null" size="small" @click="emit('choose', plan.laterMs)">{{
           t('changesSince.useLater', { time: formatChangeTime(plan.laterMs) })
         }}</Button>
-        <Button v-if="!isViewer()" size="small" @click="emit('addSource')">{{ t('timeline.source.add') }}</Button>
+        <Button v-if="!isViewer()" size="small" @click="emit('addSource')">{{ t('changesSince.addSource') }}</Button>
       </NoticeBar>
       <EmptyState
         v-if="needsConsent"
@@ -78,12 +80,13 @@ const { since, plan, failure, busy, needsConsent, accept, refresh, skipEvidence 
       </EmptyState>
       <ChangesComparison
         v-else-if="plan.evidence"
-        :key="plan.sinceMs"
+        :key="`${plan.evidence.file} ${plan.evidence.below} ${plan.evidence.zxid}`"
         :connection-id="connectionId"
         :path="path"
         :since-ms="plan.sinceMs"
         :evidence="plan.evidence"
         @unusable="skipEvidence"
+        @add-source="emit('addSource')"
       />
       <SlotOutlet
         v-else

@@ -84,9 +84,11 @@ export const changesSinceMessages = {
   why: {
     ephemeral: 'An ephemeral znode belongs to its session, and cannot be restored.',
     unreadable: 'This connection may not read the znode, so it cannot be compared or restored.',
-    lostChildren: 'This source does not have the deleted children. They were ephemeral, or were created after it.',
+    lostChildren:
+      'This source does not have the deleted children. They were ephemeral, or were created after it. The logs in a server’s data directory name them.',
     noValue: 'This source has no other value to restore. The versions of the znode may have one.',
   },
+  addSource: 'Add a source…',
   showVersions: 'Show versions',
   live: {
     label: 'Changed znodes',

@@ -82,9 +82,11 @@ export const changesSinceMessages: TranslationOf<typeof en> = {
   why: {
     ephemeral: '临时节点属于其会话，无法恢复。',
     unreadable: '此连接无权读取该节点，因此无法比较或恢复。',
-    lostChildren: '此来源中没有被删除的子节点。它们是临时节点，或创建于此来源之后。',
+    lostChildren:
+      '此来源中没有被删除的子节点。它们是临时节点，或创建于此来源之后。服务器数据目录中的事务日志记录了它们。',
     noValue: '此来源中没有可恢复的其他值。该节点的版本中可能有。',
   },
+  addSource: '添加来源…',
   showVersions: '显示版本',
   live: {
     label: '有变更的节点',

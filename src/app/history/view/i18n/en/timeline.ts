@@ -34,7 +34,6 @@ export const timelineMessages = {
     failed: 'Could not open this point',
   },
   source: {
-    add: 'Add a source…',
     title: 'Add a source',
     text: 'Select an export, a data directory or a backup archive that contains {path}. It may come from another machine, and is only read.',
     submit: 'Add source',

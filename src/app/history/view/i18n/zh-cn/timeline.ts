@@ -37,7 +37,6 @@ export const timelineMessages: TranslationOf<typeof enTimeline> = {
     failed: '无法打开此时间点',
   },
   source: {
-    add: '添加来源…',
     title: '添加来源',
     text: '请选择包含 {path} 的导出文件、数据目录或备份归档。它可以来自其他机器，且只会被读取。',
     submit: '添加来源',

@@ -6,7 +6,7 @@
  */
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui';
 import { useResizeObserver } from '@vueuse/core';
-import { computed, onBeforeMount, ref, useId, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, onBeforeMount, ref, useId, useTemplateRef, watch } from 'vue';
 
 /** The distance that the divider moves on one press of an arrow key. */
 const KEY_STEP_PX = 16;
@@ -62,20 +62,21 @@ watch(
 onBeforeMount(() => (renderedSize = size.value));
 
 // The size also changes from outside, for example when another connection with its own layout is shown.
-watch(
-  size,
-  (next) => {
-    if (isLaidOut && frame.value?.isConnected === true && Math.abs(next - renderedSize) > ROUNDING_TOLERANCE[unit])
-      (of === 'first' ? firstPane : secondPane).value?.resize(next);
-  },
-  { flush: 'post' },
-);
+watch(size, applySize, { flush: 'post' });
+
+function applySize(): void {
+  if (isLaidOut && frame.value?.isConnected === true && Math.abs(size.value - renderedSize) > ROUNDING_TOLERANCE[unit])
+    (of === 'first' ? firstPane : secondPane).value?.resize(size.value);
+}
 
 function onLayout(sizes: number[]): void {
   const newSize = sizes[of === 'first' ? 0 : 1];
   if (sizes.length !== 2 || newSize === undefined) return;
+  // A size that depends on a measurement arrives between the mount and the first layout.
+  const isOutdated = !isLaidOut && size.value !== renderedSize;
   isLaidOut = true;
   renderedSize = newSize;
+  if (isOutdated) return void nextTick(applySize);
   if (Math.abs(newSize - size.value) <= ROUNDING_TOLERANCE[unit]) return;
   size.value = newSize;
   if (isDragging || document.activeElement?.id === `${id}-handle`) emit('choose', newSize);
