@@ -248,6 +248,30 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await ui.waitForEditorText(page, '/logs/flag', 'on');
   });
 
+  test('added logs name the ephemeral znodes of an ended session, which the chosen snapshot lacks', async () => {
+    await suite.other.create('/providers');
+    await suite.other.create('/providers/closed', '', { acl: [{ perms: 31, scheme: 'digest', id: 'owner:hash' }] });
+    const provider = await startKazoo(suite.server.connectString);
+    await provider.create('/providers/p1', '', { ephemeral: true });
+    const { page, app } = await suite.open();
+    await takeSnapshot(await app.api(), '/providers');
+    await provider.close();
+
+    await openHistory(page, '/providers');
+    await choosePoint(page, /^Snapshot/);
+    const answer = getSubtreeChanges(page);
+    await answer.getByText('Not compared: no READ permission').click();
+    await answer.getByText('This connection may not read the znode').waitFor();
+    await answer.getByText('Children were deleted').click();
+    await answer.getByRole('button', { name: 'Add a source…' }).click();
+    await page.getByRole('dialog').getByRole('textbox').fill(suite.server.configFile);
+    await page.keyboard.press('Enter');
+
+    await getDifferenceRow(page, 'p1').getByText('Deleted').waitFor();
+    await getDifferenceRow(page, 'p1').getByText(formatHexId(provider.sessionId)).waitFor();
+    await captureScreenshot(page, 'changes-ended-session');
+  });
+
   test('with only an export of / from another machine, one key is reverted in at most eight clicks', async () => {
     await suite.other.create('/eight.yaml', OLD_YAML);
     const otherMachine = createTemporaryDirectory();

@@ -13,7 +13,13 @@ import { findZxidAtTime } from './point-in-time.ts';
 import type { DataDirReadOptions } from './ports.ts';
 
 const MAX_CHANGES_PER_ZNODE = 10;
-const CHANGE_KINDS = { create: 'create', setData: 'setData', setACL: 'setAcl', delete: 'delete' } as const;
+const CHANGE_KINDS = {
+  create: 'create',
+  setData: 'setData',
+  setACL: 'setAcl',
+  delete: 'delete',
+  closeSession: 'delete',
+} as const;
 const SEARCHED_KINDS = Object.keys(CHANGE_KINDS) as TxnChangeKind[];
 
 /**
@@ -62,11 +68,12 @@ export async function listLoggedZnodes(
   for await (const { header, parts } of searchTxnLogs(dir, query, options)) {
     for (const { kind, path, body } of parts) {
       if (path === null) continue;
-      if (isEphemeralCreateTxn(body)) {
-        if (!znodes.has(path)) created.add(path);
+      const change = CHANGE_KINDS[kind as keyof typeof CHANGE_KINDS];
+      if (isEphemeralCreateTxn(body) && !znodes.has(path)) {
+        created.add(path);
         continue;
       }
-      if (kind === 'delete' && created.delete(path)) {
+      if (change === 'delete' && created.delete(path)) {
         znodes.delete(path);
         continue;
       }
@@ -76,7 +83,6 @@ export async function listLoggedZnodes(
       if (known === undefined && kind === 'create') created.add(path);
 
       const znode = known ?? { path: toRelativePath(root, path), count: 0, latest: [] };
-      const change = CHANGE_KINDS[kind as keyof typeof CHANGE_KINDS];
       znode.latest.push({ change, atMs: Number(header.timeMs), session: header.sessionId, client: null });
       if (++znode.count > MAX_CHANGES_PER_ZNODE) znode.latest.shift();
       znodes.set(path, znode);

@@ -154,11 +154,12 @@ function describePastRow(row: CompareRow, text: string, question: SubtreeQuestio
 }
 
 export const hasOnlyLostChildren = ({ item: { action, facts = [] } }: CompareRow): boolean =>
-  action !== 'remove' && facts.every((fact) => fact === 'lostChildren');
+  action !== 'remove' && facts.length > 0 && facts.every((fact) => fact === 'lostChildren');
 
 /** Says why a row cannot be ticked. It returns undefined for any other row. */
 export function explainRow(row: CompareRow): string | undefined {
-  const { kind, facts = [], cannotRestore } = row.item;
+  const { kind, reason, facts = [], cannotRestore } = row.item;
+  if (reason === 'unreadable') return t('changesSince.why.unreadable');
   if (cannotRestore !== true && !facts.includes('omitted')) return undefined;
   if (kind === 'ephemeral') return t('changesSince.why.ephemeral');
   if (facts.includes('lockedOut') || facts.includes('unreadable')) return t('changesSince.why.unreadable');

@@ -20,6 +20,8 @@ const { result, failure, busy, load, clear } = useRequest<AddedSource>();
 // An answer applies only to the file for which it was given.
 watch(file, clear, { flush: 'sync' });
 
+/** A failure names the path of its call, but that znode is not what is wrong with the file. */
+const fileFailure = computed(() => failure.value && { ...failure.value, path: null });
 const refusal = computed(() => (result.value?.outcome === 'added' ? null : result.value));
 const next = computed(() => {
   if (refusal.value?.outcome === 'unproven') return 'confirm';
@@ -57,7 +59,7 @@ async function compare(): Promise<void> {
     :disabled="file.trim() === ''"
     :busy="busy"
     :has-warning="next === 'confirm'"
-    :failure="failure"
+    :failure="fileFailure"
     :failure-title="t('timeline.source.failed')"
     @close="emit('close')"
   >
