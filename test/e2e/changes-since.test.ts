@@ -293,7 +293,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await toggleReviewRow(page, 'pool.size');
     // The three rows leave the rest of the height to the diff.
     const measure = async (selector: string) => (await getSubtreeChanges(page).locator(selector).boundingBox())!.height;
-    expect(await measure('.diff')).toBeGreaterThan(await measure('.compare-table'));
+    expect(await measure('section.diff')).toBeGreaterThan(await measure('.compare-table'));
     await getRestoreButton(page).click();
 
     await ui.retryUntilPasses(async () =>
