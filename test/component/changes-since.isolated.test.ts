@@ -13,8 +13,11 @@ import { createSides, listRows, type Znodes } from './support/differences.ts';
 vi.mock('#app/jobs/view/JobItemDiff.vue', () => ({ __esModule: true, default: { render: () => null } }));
 vi.mock('#core/transfer/format/open.ts', { spy: true });
 
+/** It is after every write, so that no znode counts as created since then. */
+const SINCE_MS = Date.UTC(2100, 0);
+
 /** Takes a snapshot of `count` znodes, changes some of them, and shows the comparison. */
-async function showChanges(count: number, changed: readonly string[], sinceMs: number): Promise<void> {
+async function showChanges(count: number, changed: readonly string[], atMs: number): Promise<void> {
   const znodes: Znodes = Object.fromEntries(Array.from({ length: count }, (_, at) => [`n${at}`, ['old', null]]));
   const { a, connectionId, ensemble, show } = await createSides(znodes);
   const jobs = useJobsStore();
@@ -23,14 +26,14 @@ async function showChanges(count: number, changed: readonly string[], sinceMs: n
   await jobs.waitForEnd((await jobs.startReadJob({ ...a, kind: 'export', ...options }, false)).jobId);
   for (const name of changed) ensemble.put(`/a/${name}`, name);
 
-  const point = { atMs: 0, confirmedMs: 0, file, below: '', bytes: 0, transactions: 0, pointId: file, omits: [] };
+  const point = { atMs, confirmedMs: atMs, file, below: '', bytes: 0, transactions: 0, pointId: file, omits: [] };
   const evidence = { kind: 'point', origin: { kind: 'snapshot' }, ...point } as const;
-  await show(() => h(ChangesComparison, { connectionId, path: '/a', sinceMs, evidence }));
+  await show(() => h(ChangesComparison, { connectionId, path: '/a', sinceMs: SINCE_MS, evidence }));
 }
 
 test('plain values have their cells beside a large snapshot, from a shared scan', async () => {
   const changed = ['n1', 'n20', 'n300', 'n999', 'n2000'];
-  await showChanges(2_100, changed, 0);
+  await showChanges(2_100, changed, SINCE_MS);
   const listValues = () =>
     listRows().map((row) => [...row.querySelectorAll('.side.value')].map((cell) => cell.textContent).join(' → '));
   await waitFor(() => expect(listValues().toSorted()).toEqual(changed.map((name) => `old → ${name}`).toSorted()));
@@ -38,6 +41,6 @@ test('plain values have their cells beside a large snapshot, from a shared scan'
 });
 
 test('if every row is folded as earlier, no filter is blamed', async () => {
-  await showChanges(2, ['n1'], Date.UTC(2100, 0));
+  await showChanges(2, ['n1'], 0);
   await waitForText('All differences are from before');
 });
