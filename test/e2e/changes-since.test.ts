@@ -248,6 +248,30 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await ui.waitForEditorText(page, '/logs/flag', 'on');
   });
 
+  test('added logs name the ephemeral znodes of an ended session, which the chosen snapshot lacks', async () => {
+    await suite.other.create('/providers');
+    await suite.other.create('/providers/closed', '', { acl: [{ perms: 31, scheme: 'digest', id: 'owner:hash' }] });
+    const provider = await startKazoo(suite.server.connectString);
+    await provider.create('/providers/p1', '', { ephemeral: true });
+    const { page, app } = await suite.open();
+    await takeSnapshot(await app.api(), '/providers');
+    await provider.close();
+
+    await openHistory(page, '/providers');
+    await choosePoint(page, /^Snapshot/);
+    const answer = getSubtreeChanges(page);
+    await answer.getByText('Not compared: no READ permission').click();
+    await answer.getByText('This connection may not read the znode').waitFor();
+    await answer.getByText('Children were deleted').click();
+    await answer.getByRole('button', { name: 'Add a source…' }).click();
+    await page.getByRole('dialog').getByRole('textbox').fill(suite.server.configFile);
+    await page.keyboard.press('Enter');
+
+    await getDifferenceRow(page, 'p1').getByText('Deleted').waitFor();
+    await getDifferenceRow(page, 'p1').getByText(formatHexId(provider.sessionId)).waitFor();
+    await captureScreenshot(page, 'changes-ended-session');
+  });
+
   test('with only an export of / from another machine, one key is reverted in at most eight clicks', async () => {
     await suite.other.create('/eight.yaml', OLD_YAML);
     const otherMachine = createTemporaryDirectory();
@@ -267,6 +291,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
       .click();
     await (await chooser).setFiles(file);
     await toggleReviewRow(page, 'pool.size');
+    // The three rows leave the rest of the height to the diff.
+    const measure = async (selector: string) => (await getSubtreeChanges(page).locator(selector).boundingBox())!.height;
+    expect(await measure('section.diff')).toBeGreaterThan(await measure('.compare-table'));
     await getRestoreButton(page).click();
 
     await ui.retryUntilPasses(async () =>
@@ -350,6 +377,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await ui.navigateToNode(page, '/kept/quiet');
     await openHistory(page, '/kept');
     await page.getByRole('radio', { name: 'Subtree changes' }).click();
+    await suite.other.create('/kept/late');
+    await getSubtreeChanges(page).getByRole('button', { name: 'Refresh' }).click();
+    await getDifferenceRow(page, 'late').waitFor();
     await getRestoreButton(page)
       .and(page.getByRole('button', { name: 'Restore 1 znode' }))
       .click();
@@ -358,6 +388,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await suite.other.run("zk.delete('/kept', recursive=True)");
     await choosePoint(page, /^Snapshot/);
     await getDifferenceRow(page, 'quiet').getByText('Deleted').waitFor();
+    expect((await readRows(page, 'Differences'))[0]).toMatch(/^\/kept\s/);
     await captureScreenshotVariants(app, page, 'changes-deleted-root');
     await page.getByRole('checkbox', { name: 'Select all differences' }).click();
     await getRestoreButton(page).click();
