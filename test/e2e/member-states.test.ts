@@ -88,7 +88,7 @@ const FAULTS: readonly Fault[] = [
   {
     name: 'refuses connections',
     start: (rig) => rig.ensemble.server(1).kill(),
-    label: /Down|Server 1 Not reachable/,
+    label: /Down|127\.0\.0\.11\sNot reachable/,
     never: BLAMES_ENSEMBLE,
     all: fails(/2 of 3 servers online\. 127\.0\.0\.11 is down/, /127\.0\.0\.11:\d+ .*down/),
     one: UNREACHABLE,
