@@ -74,7 +74,7 @@ export async function saveScreenshot(page: Page, name: string, clip?: PageScreen
  */
 export async function captureScreen(window: SheetWindow, name: string): Promise<void> {
   const { page } = window;
-  // A view that a command has opened has a focus ring around all of it.
+  // A view that a command has opened shows that it has the focus.
   await page.evaluate(() => document.querySelector<HTMLElement>('.page:focus')?.blur());
   await page.mouse.move(0, 0);
   await page.waitForTimeout(SETTLE_MS);

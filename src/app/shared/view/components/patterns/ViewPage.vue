@@ -83,8 +83,11 @@ useCommandHandler(
   max-width: calc(var(--content-max) + 2 * var(--s-6));
 }
 
+/* Every command that opens a view focuses it, so a line replaces the ring. High contrast shows the outline instead. */
 .page:focus-visible {
+  outline-color: transparent;
   outline-offset: -2px;
+  box-shadow: inset 0 2px var(--focus);
 }
 
 .failure {
