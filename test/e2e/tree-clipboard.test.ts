@@ -94,7 +94,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the clipb
   });
 
   test('cut, paste, Ctrl+Z and mv take a draft along, and duplicates get unused names', async () => {
-    const { page, app } = await open('/keys');
+    const { page, app } = await open('/typed');
     await page.keyboard.press('ControlOrMeta+z');
     await getToast(page, 'There is no write to undo').waitFor();
     await page.keyboard.press('ControlOrMeta+x');
@@ -114,10 +114,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the clipb
     await page.getByRole('button', { name: 'Move 2 znodes' }).waitFor();
     await expectAccessible(page);
     await captureScreenshotVariants(app, page, 'clipboard-question');
-    await expectChildren('/keys/to', ['inner']);
+    await expectChildren('/typed/to', ['inner']);
     await confirm(page, 'Move 2 znodes');
     await expectSelected(page, ['/to/a', '/to/b']);
-    await expectChildren('/keys/from', ['c']);
+    await expectChildren('/typed/from', ['c']);
     await select(page, '/to/a');
     await waitForEditorText(page, '/to/a', 'draft');
 
@@ -126,7 +126,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the clipb
     await undo.getByText('Deletes 2 znodes.', { exact: true }).waitFor();
     await expectAccessible(page);
     await confirm(page, 'Undo 4 changes');
-    await expectChildren('/keys/to', ['inner']);
+    await expectChildren('/typed/to', ['inner']);
     await select(page, '/from/a');
     await waitForEditorText(page, '/from/a', 'draft');
     expect(await page.locator('[data-cut]').count()).toBe(0);
@@ -137,7 +137,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the clipb
     await select(page, '/from/b', '/from/c');
     await page.keyboard.press('ControlOrMeta+d');
     await expectSelected(page, ['/from/b-copy-2', '/from/c-copy']);
-    await expectChildren('/keys/from', ['a', 'b', 'b-copy', 'b-copy-2', 'c', 'c-copy']);
+    await expectChildren('/typed/from', ['a', 'b', 'b-copy', 'b-copy-2', 'c', 'c-copy']);
     await page.locator('[role=tree]:focus').waitFor();
 
     await select(page, '/from/a');
@@ -149,7 +149,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the clipb
     await page.keyboard.type('y\n');
     await waitForEditorText(page, '/moved', 'draft');
     await saveNodeValue(page, '/moved');
-    expect((await suite.other.get('/keys/moved')).data.toString()).toBe('draft');
+    expect((await suite.other.get('/typed/moved')).data.toString()).toBe('draft');
   });
 
   test('the name field survives an IME composition and changes of the tree, and only Enter writes', async () => {
