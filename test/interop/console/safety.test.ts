@@ -63,7 +63,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
       '2',
     ]);
     expect(await main.ok(`find /k 'value $.config["retention.ms"] = 5000'`)).toEqual([expect.stringContaining('/k')]);
-    expect((await main.type('json_set /k $.config["retention.ms"] 1')).error).toContain('not a valid JSON path');
+    // Without outer quotes, the console removes the inner ones. A key in brackets keeps its dots.
+    expect(await main.ok('json_get /k $.config["retention.ms"]')).toEqual(['5000']);
+    expect((await main.type('json_set /k $.config[1.5] 1')).error).toContain('not a valid JSON path');
     expect((await main.type('json_set /k $..a 1')).error).toContain('several fields');
     expect(await main.ok('stat /k')).toContain('dataVersion = 1');
     expect(await main.ok('json_set /k config.retention.ms 1; json_get /k config')).toEqual(['{"retention.ms":1}']);

@@ -33,20 +33,10 @@ test.each([
   expect(parseAddress(path)?.map(({ key }) => key)).toEqual(keys);
 });
 
-test.each([
-  '',
-  'a[',
-  'a]',
-  'a.',
-  'a["b',
-  'a[-1]',
-  'a[0:2]',
-  'a[?(@.b)]',
-  'a."b.c',
-  'a[0]b',
-  String.raw`a\.b`,
-  'a...b',
-])('%j is not a path', (path) => expect(parseAddress(path)).toBeNull());
+test.each(['', 'a[', 'a]', 'a.', 'a["b', 'a[-1]', 'a[0:2]', 'a[?(@.b)]', 'a."b.c', 'a[0]b', String.raw`a\.b`, 'a...b'])(
+  '%j is not a path',
+  (path) => expect(parseAddress(path)).toBeNull(),
+);
 
 test('an array index finds the same item in dot and bracket notation', () => {
   const root = parseJsonTree('{"a":[5,6]}')!;
