@@ -4,7 +4,7 @@ import { flushPromises } from '@vue/test-utils';
 import { describe, expect, test, vi } from 'vitest';
 import { h, KeepAlive, shallowRef } from 'vue';
 import { createZnodeRow } from '#app/compare/view/compare-rows.ts';
-import { IgnoredFieldMatcher } from '#core/model/ignored-fields.ts';
+import { IgnoredFieldMatcher } from '#core/model/ignored-field-matcher.ts';
 import DifferenceTable from '#app/compare/view/DifferenceTable.vue';
 import { useStoredDraftsStore } from '#app/explorer/view/stores/stored-drafts.ts';
 import NodeDiff from '#app/jobs/view/NodeDiff.vue';

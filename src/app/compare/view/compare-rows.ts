@@ -1,7 +1,8 @@
 /** Turns the differing znodes of a comparison into rows: one for each znode, and below it one for each differing part. */
 
 import type { HazardKind } from '#core/model/hazards.ts';
-import { ANY_KEY, type IgnoredField, type IgnoredFieldMatcher } from '#core/model/ignored-fields.ts';
+import type { IgnoredFieldMatcher } from '#core/model/ignored-field-matcher.ts';
+import { ANY_KEY, type IgnoredField } from '#core/model/ignored-fields.ts';
 import type { ListedSetting } from '#core/model/value-details.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
 import type { TransferZnodeResult } from '../../jobs/contract/jobs.ts';

@@ -1,7 +1,7 @@
 /** The rows of a comparison or a review: which ones are shown, which are checked, and which change a marked setting. */
 
 import { computed, ref, shallowRef } from 'vue';
-import { IgnoredFieldMatcher } from '#core/model/ignored-fields.ts';
+import { IgnoredFieldMatcher } from '#core/model/ignored-field-matcher.ts';
 import type { MarkedChange } from '#core/model/value-details.ts';
 import type { TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 import type { SelectionState } from '../../shared/view/components/patterns/use-row-selection.ts';

@@ -1,7 +1,8 @@
 /** The keys that are expected to differ between the two subtrees of a comparison. */
 
 import { computed, shallowRef } from 'vue';
-import { IgnoredFieldMatcher, type IgnoredField } from '#core/model/ignored-fields.ts';
+import { IgnoredFieldMatcher } from '#core/model/ignored-field-matcher.ts';
+import type { IgnoredField } from '#core/model/ignored-fields.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import type { TransferJob, TransferSourceOrTarget } from '../../jobs/view/stores/jobs.ts';

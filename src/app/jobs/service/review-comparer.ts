@@ -1,6 +1,7 @@
 /** Gives the review of a job the marks that apply between its source and its target. */
 
-import { IgnoredFieldMatcher, type IgnoredField } from '#core/model/ignored-fields.ts';
+import { IgnoredFieldMatcher } from '#core/model/ignored-field-matcher.ts';
+import type { IgnoredField } from '#core/model/ignored-fields.ts';
 import { nestMark } from '#core/model/marks.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { findMarkedChanges } from '#core/transfer/values/marked-changes.ts';

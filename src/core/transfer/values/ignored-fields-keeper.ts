@@ -1,12 +1,7 @@
 /** Applies the arguments of `--ignore-field` to a job, and finds those that match nothing. */
 
-import {
-  addRelativeZnodes,
-  ANY_KEY,
-  formatIgnoredField,
-  IgnoredFieldMatcher,
-  type IgnoredField,
-} from '../../model/ignored-fields.ts';
+import { IgnoredFieldMatcher } from '../../model/ignored-field-matcher.ts';
+import { addRelativeZnodes, ANY_KEY, formatIgnoredField, type IgnoredField } from '../../model/ignored-fields.ts';
 import { splitKey, type KeyPart } from '../../model/setting-address.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { formatNamedKey } from '../../values/fields/key-tree.ts';

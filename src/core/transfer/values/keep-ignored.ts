@@ -3,7 +3,8 @@
  * target's settings, so the guards, the transaction and the undo are those of any other write.
  */
 
-import { formatIgnoredField, type IgnoredFieldMatcher } from '../../model/ignored-fields.ts';
+import type { IgnoredFieldMatcher } from '../../model/ignored-field-matcher.ts';
+import { formatIgnoredField } from '../../model/ignored-fields.ts';
 import { formatKey } from '../../model/setting-address.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { formatNamedKey } from '../../values/fields/key-tree.ts';

@@ -1,6 +1,7 @@
 /** Finds the marked settings that a write changes or may change. */
 
-import { ANY_KEY, type IgnoredFieldMatcher, type Protection } from '../../model/ignored-fields.ts';
+import type { IgnoredFieldMatcher, Protection } from '../../model/ignored-field-matcher.ts';
+import { ANY_KEY } from '../../model/ignored-fields.ts';
 import { formatKey, mayMatchPart, relateKey, splitKey, type KeyPart } from '../../model/setting-address.ts';
 import type { ListedSetting, MarkedChange } from '../../model/value-details.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';

@@ -1,13 +1,8 @@
 /** Recognises an `--ignore-field` that was probably meant for a setting, but does not name it. */
 
 import { isWithinEditDistance } from '../../base/spelling.ts';
-import {
-  ANY_KEY,
-  formatIgnoredField,
-  IgnoredFieldMatcher,
-  LIST_SEPARATOR,
-  type IgnoredField,
-} from '../../model/ignored-fields.ts';
+import { IgnoredFieldMatcher } from '../../model/ignored-field-matcher.ts';
+import { ANY_KEY, formatIgnoredField, LIST_SEPARATOR, type IgnoredField } from '../../model/ignored-fields.ts';
 import { isInRelativeSubtree } from '../../model/relative-path.ts';
 import {
   formatKey,

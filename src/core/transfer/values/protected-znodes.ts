@@ -1,12 +1,7 @@
 /** Applies protections where each key is a znode. There, `db/password` and `db.password` are the setting `db.password`. */
 
-import {
-  ANY_KEY,
-  ANY_ZNODES,
-  type IgnoredField,
-  type IgnoredFieldMatcher,
-  type Protection,
-} from '../../model/ignored-fields.ts';
+import type { IgnoredFieldMatcher, Protection } from '../../model/ignored-field-matcher.ts';
+import { ANY_KEY, ANY_ZNODES, type IgnoredField } from '../../model/ignored-fields.ts';
 import { getRelativeParent } from '../../model/relative-path.ts';
 import {
   matchesPart,

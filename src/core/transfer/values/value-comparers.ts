@@ -1,6 +1,6 @@
 /** Compares the values of a znode for the window's rows, and for the options `--patch` and `--ignore-field`. */
 
-import { IgnoredFieldMatcher } from '../../model/ignored-fields.ts';
+import { IgnoredFieldMatcher } from '../../model/ignored-field-matcher.ts';
 import type { ListedSetting, ValueDetails } from '../../model/value-details.ts';
 import { listSettings } from '../../values/fields/list-settings.ts';
 import { createRowLimiter } from '../../values/fields/setting-rows.ts';

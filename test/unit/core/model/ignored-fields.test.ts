@@ -1,10 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  addRelativeZnodes,
-  formatIgnoredField,
-  IgnoredFieldMatcher,
-  parseIgnoredField,
-} from '#core/model/ignored-fields.ts';
+import { IgnoredFieldMatcher } from '#core/model/ignored-field-matcher.ts';
+import { addRelativeZnodes, formatIgnoredField, parseIgnoredField } from '#core/model/ignored-fields.ts';
 
 test.each([
   ['db.host', null, 'db.host'],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { IgnoredFieldMatcher } from '#core/model/ignored-fields.ts';
+import { IgnoredFieldMatcher } from '#core/model/ignored-field-matcher.ts';
 import { createRowComparer } from '#core/transfer/values/value-comparers.ts';
 import type { NodeRecord } from '#core/transfer/record.ts';
 

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { MAX_EXPECTED_KEYS, type SubtreePair } from '#app/compare/contract/expected-differences.ts';
-import { formatIgnoredField, IgnoredFieldMatcher } from '#core/model/ignored-fields.ts';
+import { IgnoredFieldMatcher } from '#core/model/ignored-field-matcher.ts';
+import { formatIgnoredField } from '#core/model/ignored-fields.ts';
 import {
   createMemoryDocumentStore,
   createProfileDraft,
