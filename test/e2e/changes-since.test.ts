@@ -243,6 +243,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await captureScreenshot(page, 'changes-narrow');
 
     await runPointAction(page, 'Browse');
+    // Only the znode of a data directory has this tab.
+    await page.getByRole('tab', { name: 'Znode history' }).waitFor();
     await ui.navigateToNode(page, '/logs/flag');
     await ui.selectNodeTab(page, 'Data');
     await ui.waitForEditorText(page, '/logs/flag', 'on');
