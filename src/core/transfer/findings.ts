@@ -21,8 +21,8 @@ export interface IgnoredSettings {
   readonly keys: string;
   /** Set if the znode is an ignored setting, and is therefore not deleted. */
   readonly keepsZnode: true | undefined;
-  /** Set if the znode is kept because of the end of its path. */
-  readonly isPartialMatch: boolean | undefined;
+  /** The keys because of which the znode is kept, if each matches only the end of its path. */
+  readonly partialKeys: readonly string[] | undefined;
 }
 
 export interface ZnodeFindings {

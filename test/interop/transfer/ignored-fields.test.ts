@@ -150,9 +150,17 @@ describe('where each key is a znode', () => {
     expect(await run(copy(...flags, ...ignore('/db/login:*', '/map:*')))).toMatchObject({ code: 0 });
   });
 
-  test('a znode that is kept by the end of its path is named, unless the key is tied to the root', async () => {
+  test('a key below each service is kept, and its znodes are named', async () => {
+    await createSides({ 'shop.server.port': ['2', '1'] });
+    const result = await runJson(copy(...OVERWRITE, ...ignore('server.port')));
+    expect(result).toMatchObject({ code: 0, warnings: ['keptByKeyEnd'] });
+    expect(await readTarget()).toEqual({ 'shop.server.port': '1' });
+  });
+
+  test('a key at the root that also matches the end of another is refused, until it is tied to the root', async () => {
     await createSides({ 'server.port': ['2', '1'], 'management.server.port': ['2', '1'] });
-    expect(await runJson(copy(...OVERWRITE, ...ignore('server.port')))).toMatchObject({ warnings: ['keptByKeyEnd'] });
+    const refused = await run(copy(...OVERWRITE, ...ignore('server.port')));
+    expect(refused).toMatchObject({ code: 2, err: expect.stringContaining('use /:server.port') });
     expect(await runJson(copy(...OVERWRITE, ...ignore('/:server.port')))).toMatchObject({ warnings: [] });
     expect(await readTarget()).toEqual({ 'server.port': '1', 'management.server.port': '2' });
   });

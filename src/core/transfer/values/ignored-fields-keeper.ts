@@ -11,6 +11,7 @@ import { SECRET_MASK } from '../../values/secrets.ts';
 import { MAX_SUGGESTIONS, type NearMiss } from '../findings.ts';
 import { getZnodeVersionKey } from '../write/before-images.ts';
 import { keepIgnoredSettings } from './keep-ignored.ts';
+import { splitPath } from './list-items.ts';
 import { changesData, type ValueChange } from './map-pairs.ts';
 import { toMaskedZnode } from './masked-znode.ts';
 import { createNearMissTest, type NearMissTest } from './near-misses.ts';
@@ -27,6 +28,8 @@ interface Argument {
 
 const EVERY_SETTING = [splitKey('*')];
 
+const joinNames = (parts: readonly KeyPart[]): string => parts.map(({ name }) => name).join('.');
+
 /** @param roots The absolute paths of the job's live subtrees. */
 export function createIgnoredFieldsKeeper(
   typed: readonly IgnoredField[],
@@ -38,8 +41,13 @@ export function createIgnoredFieldsKeeper(
   });
   const matcher = new IgnoredFieldMatcher(all.flatMap(({ fields }) => fields));
   let unmatched = all;
+  const keyNames = new Set(typed.map(({ key }) => joinNames(splitKey(key))));
+  const namesAtRoot = new Set<string>();
 
   function* inspect(change: ValueChange): TimeSlicedTask<InspectedValue | void> {
+    const name = joinNames(splitPath(change.path));
+    if (keyNames.has(name)) namesAtRoot.add(name);
+
     if (unmatched.length > 0) {
       const matched = yield* listMatchedFields(matcher, change, new Set(unmatched.flatMap(({ fields }) => fields)));
       unmatched = unmatched.filter(({ fields }) => !fields.some((field) => matched.has(field)));
@@ -52,14 +60,15 @@ export function createIgnoredFieldsKeeper(
     const nearMisses = unmatched.length === 0 ? [] : yield* findNearMisses(unmatched, { ...change, b: written });
     if (kept === undefined) return nearMisses.length === 0 ? undefined : { nearMisses };
 
-    const { keepsZnode, isPartialMatch } = kept;
+    const { keepsZnode, partialKeys } = kept;
     const version = target === null ? '' : getZnodeVersionKey(target);
-    const ignored = { version, keys: [...new Set(kept.changed)].join(', '), keepsZnode, isPartialMatch };
+    const ignored = { version, keys: [...new Set(kept.changed)].join(', '), keepsZnode, partialKeys };
     return { ignored, nearMisses, ...(written !== null && written !== source && { source: written }) };
   }
 
   const listUnmatched = (): string[] => [...new Set(unmatched.map(({ text }) => text))];
-  return { inspect, listUnmatched };
+  const beginsAtRoot = (key: string): boolean => namesAtRoot.has(joinNames(splitKey(key)));
+  return { inspect, listUnmatched, beginsAtRoot };
 }
 
 /** A text without settings counts if it has the key's last name, because a write of it is then refused. */

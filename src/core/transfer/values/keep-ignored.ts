@@ -29,8 +29,8 @@ export interface KeptSettings {
   readonly data?: Uint8Array | null;
   /** Set if the znode is a protected setting, and is therefore not deleted. */
   readonly keepsZnode?: true;
-  /** Set if the znode is kept because of the end of its path. */
-  readonly isPartialMatch?: boolean;
+  /** The keys because of which the znode is kept, if each matches only the end of its path. */
+  readonly partialKeys?: readonly string[] | undefined;
   /** The ignored settings that the write still changes, or may change. */
   readonly changed: readonly string[];
 }
@@ -69,7 +69,7 @@ function* keepZnode(
   if (yield* isInRenamedItem(matcher, change))
     return { changed: [`its list item has another name in the source; ${SAME_ORDER}`] };
 
-  const kept = { changed: [], isPartialMatch: naming.every(({ isPartial }) => isPartial) };
+  const kept = { changed: [], partialKeys: naming.every(({ isPartial }) => isPartial) ? keys : undefined };
   return source === null ? { ...kept, keepsZnode: true } : { ...kept, data: target.data };
 }
 

@@ -52,4 +52,6 @@ export interface IgnoredFieldsKeeper {
   readonly inspect: (change: ComparedValues) => TimeSlicedTask<InspectedValue | void>;
   /** Returns the arguments that no inspected znode has matched. */
   readonly listUnmatched: () => string[];
+  /** Whether an inspected znode has this key as its whole relative path. */
+  readonly beginsAtRoot: (key: string) => boolean;
 }

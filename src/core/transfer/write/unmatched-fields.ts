@@ -1,4 +1,7 @@
-/** Reports the arguments of `--ignore-field` that match nothing, or more than they may be meant to. Only the end of a whole pass can tell. */
+/**
+ * Reports the arguments of `--ignore-field` that match nothing, or more than they may be meant to. Only the end of a
+ * whole pass can tell.
+ */
 
 import { LIST_SEPARATOR } from '../../model/ignored-fields.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
@@ -12,14 +15,16 @@ export class UnmatchedFieldCheck {
   readonly #keeper: IgnoredFieldsKeeper;
   /** For each argument, the first znode that it nearly names, and the first suggestions. */
   readonly #nearMisses = new Map<string, { readonly path: string; readonly suggestions: Set<string> }>();
-  readonly #partialMatches: string[] = [];
+  /** The keys that match only the end of a kept znode's path, by that path. */
+  readonly #partialMatches = new Map<string, readonly string[]>();
 
   constructor(keeper: IgnoredFieldsKeeper) {
     this.#keeper = keeper;
   }
 
   readonly read: StepReader = (step) => {
-    if (step.findings.ignored?.isPartialMatch) this.#partialMatches.push(step.path);
+    const partialKeys = step.findings.ignored?.partialKeys;
+    if (partialKeys !== undefined) this.#partialMatches.set(step.path, partialKeys);
     if (!changesValue(step.action, step)) return;
 
     for (const { argument, suggestion } of step.findings.nearMisses ?? []) {
@@ -38,9 +43,17 @@ export class UnmatchedFieldCheck {
       dryRun.hazards.raise('writesIgnoredField', toAbsolutePath(root, path), details.join('. '));
     }
 
+    // Beside `server/port`, the znode `management/server/port` is probably another setting, which should be written.
+    for (const [path, keys] of this.#partialMatches) {
+      if (!keys.every(this.#keeper.beginsAtRoot)) continue;
+
+      const detail = `${keys[0]} also matches this znode; use /:${keys[0]} to write it, or add /${path}:* to keep it`;
+      dryRun.hazards.raise('writesIgnoredField', toAbsolutePath(root, path), detail);
+    }
+
     for (const { report } of new Set([dryRun, job])) {
       for (const argument of unmatched) report.warn('unmatchedField', argument);
-      for (const path of this.#partialMatches) report.warn('keptByKeyEnd', toAbsolutePath(root, path));
+      for (const path of this.#partialMatches.keys()) report.warn('keptByKeyEnd', toAbsolutePath(root, path));
     }
   }
 }
