@@ -214,6 +214,13 @@ describe('an argument that matches nothing', () => {
     expect(err).toContain('give each key its own --ignore-field');
   });
 
+  test('is refused although an unchanged text without settings has its name', async () => {
+    const xml = '<password>x</password>';
+    await createSides({ 'a.xml': [xml, xml], 'app.yml': [yaml('s', 2), yaml('p', 1)] });
+    const { code, err } = await run(copy(...OVERWRITE, ...ignore('password')));
+    expect([code, err]).toEqual([2, expect.stringContaining('use db.password')]);
+  });
+
   test('only warns otherwise, even with --quiet, and an unchanged match counts', async () => {
     await createSides({ 'app.yml': [yaml('p', 2), yaml('p', 1)], 'new.yml': ['db:\n  password2: s\n', null] });
     const others = ['mail.host', '/billing.yml:db.url', 'db2.pool'];

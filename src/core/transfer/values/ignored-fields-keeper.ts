@@ -71,7 +71,7 @@ export function createIgnoredFieldsKeeper(
   return { inspect, listUnmatched, beginsAtRoot };
 }
 
-/** A text without settings counts if it has the key's last name, because a write of it is then refused. */
+/** A text without settings that has the key's last name counts only if it changes, because the job is then refused. */
 function* listMatchedFields(
   matcher: IgnoredFieldMatcher,
   change: ValueChange,
@@ -88,8 +88,9 @@ function* listMatchedFields(
     if (candidates.length === 0) continue;
 
     const side = yield* readSide(text, change.absolutePaths);
+    const isRefused = !isFullyRead(side) && changesData(change);
     for (const { field, parts } of candidates)
-      if (!isFullyRead(side) || listProtectedSettings([parts], side.documents, []).length > 0) matched.add(field);
+      if (isRefused || listProtectedSettings([parts], side.documents, []).length > 0) matched.add(field);
   }
   return matched;
 }
