@@ -48,6 +48,8 @@ export const AppSettings = v.object({
   checkForUpdates: v.boolean(),
   /** Whether the user's watches cause desktop notifications while the window is in the background. */
   notifyOfWatchEvents: v.boolean(),
+  /** Whether znodes that another client has changed are marked until the user has seen them. */
+  markUnreadChanges: v.boolean(),
 });
 export type AppSettings = v.InferOutput<typeof AppSettings>;
 
@@ -62,6 +64,7 @@ export const DEFAULT_APP_SETTINGS: AppSettings = {
   clusterPollMs: 2_000,
   checkForUpdates: true,
   notifyOfWatchEvents: false,
+  markUnreadChanges: true,
 };
 
 /**
