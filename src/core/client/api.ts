@@ -14,6 +14,7 @@ import type { ReadPurpose } from '../model/read-cost.ts';
 import type { Stat } from '../model/stat.ts';
 import type { AddWatchMode, EventType, KeeperState, WatcherType } from '../model/watch.ts';
 import type { MultiOp, MultiReadOp, MultiResult } from '../wire/operations/multi.ts';
+import type { AppliedWrite } from './applied-write.ts';
 import type { LargeReadLoss } from './large-read-loss.ts';
 import type { ReadAccount, ReadPolicy } from './read-policy.ts';
 import type { ReplySize } from './request-size.ts';
@@ -74,6 +75,8 @@ export interface ClientOptions {
   readonly earlyProbeTransport?: Transport | undefined;
   /** Called immediately before each write is sent. If it returns an error, the write fails with it and is not sent. */
   readonly checkWrite?: (() => ZooError | null) | undefined;
+  /** @internal Called for each write that the server confirms, before its caller continues. */
+  readonly onWritten?: ((write: AppliedWrite) => void) | undefined;
   readonly transport: Transport;
   readonly clock: Clock;
   readonly random: Random;

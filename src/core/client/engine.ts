@@ -126,6 +126,7 @@ export class ClientEngine {
       deliveries: this.deliveries,
       isVerbatim: options.isVerbatim,
       checkWrite: options.checkWrite,
+      onWritten: options.onWritten,
     });
     this.#renewal = { exchange: this.exchange, juteMaxBuffer, logger };
 

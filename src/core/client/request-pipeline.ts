@@ -19,6 +19,7 @@ import { OpCode } from '../wire/op-code.ts';
 import { JuteReader } from '../wire/jute/jute-reader.ts';
 import { WatcherEvent, ReservedXid } from '../wire/records/headers.ts';
 import type { ReplyInfo, CompletedRequestRecord, WatchedEvent } from './api.ts';
+import { describeAppliedWrite, type AppliedWrite } from './applied-write.ts';
 import { SessionCredentialList, type SessionCredential } from './auth-list.ts';
 import type { ClientCall } from './call.ts';
 import { toClientPathWithoutChroot } from './chroot.ts';
@@ -51,10 +52,14 @@ export interface RequestPipelineOptions {
   /** The library does not slow down after a loss. */
   readonly isVerbatim?: boolean | undefined;
   readonly checkWrite?: (() => ZooError | null) | undefined;
+  readonly onWritten?: ((write: AppliedWrite) => void) | undefined;
 }
 
 /** The effect of a received frame on the session. */
 export type ReceivedFrameOutcome = 'nothing' | 'authRefused';
+
+const isWrite = ({ kind }: ClientCall): boolean =>
+  kind.name !== 'closeSession' && OPERATIONS_BY_CODE.get(kind.code)?.writes === true;
 
 export class RequestPipeline {
   readonly requests = new Emitter<CompletedRequestRecord>();
@@ -130,8 +135,7 @@ export class RequestPipeline {
   /** Writes and large reads are checked when they are sent, because they may have been queued before a loss. */
   #rejectForbidden(call: ClientCall): boolean {
     const { checkWrite, scheduler } = this.#options;
-    const isWrite = call.kind.name !== 'closeSession' && OPERATIONS_BY_CODE.get(call.kind.code)?.writes === true;
-    const refusal = isWrite ? (checkWrite?.() ?? null) : call.read && scheduler.readPolicy.checkLoss(call.read);
+    const refusal = isWrite(call) ? (checkWrite?.() ?? null) : call.read && scheduler.readPolicy.checkLoss(call.read);
     if (refusal !== null) this.rejectQueued(call, refusal);
     return refusal !== null;
   }
@@ -281,6 +285,7 @@ export class RequestPipeline {
         return err;
       }
       this.#registerWatch(call, err);
+      if (err === 0 && isWrite(call)) this.#options.onWritten?.(describeAppliedWrite(call, zxid, value));
       call.resolve(value);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;

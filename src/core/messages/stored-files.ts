@@ -8,6 +8,7 @@ export const storedFileMessages = defineMessages('storedFile', {
   settings: 'settings',
   drafts: 'drafts',
   bookmarks: 'favourites and watches',
+  seenFavourites: 'last seen versions of favourites',
   customFormats: 'custom formats',
   expectedDifferences: 'expected differences',
   tooManyExpectedKeys:

@@ -51,6 +51,9 @@ const calls: ViewerAccess['calls'] = {
   },
   'subscriptions.readAhead': true,
   'subscriptions.end': true,
+  // The viewers' backend stores nothing, so this returns no favourites.
+  'unread.load': true,
+  'unread.readStats': true,
   async 'watches.add'(params, run) {
     if (Buffer.byteLength(params.path) <= MAX_VIEWER_WATCH_PATH_BYTES) return run(params);
     throw new UsageError('ViewOnly', serviceMessages.viewerWatchPathTooLong({ max: MAX_VIEWER_WATCH_PATH_BYTES }));

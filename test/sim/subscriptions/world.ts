@@ -130,7 +130,7 @@ export class SubscriptionWorld {
 
   /** @param paths The znodes to create, parents first. Each holds the text `one`. */
   static async start(paths: readonly string[], chroot = ''): Promise<SubscriptionWorld> {
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance'] });
     const world = new SubscriptionWorld();
     const simulation = world.#simulation;
     onTestFinished(() => {

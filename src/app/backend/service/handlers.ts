@@ -28,6 +28,7 @@ import { createPointHandlers } from '../../history/service/point-handlers.ts';
 import { createTimelineHandlers } from '../../history/service/timeline-handlers.ts';
 import { createDeletionService } from '../../znodes/service/deletion-service.ts';
 import { createDraftHandlers } from '../../znodes/service/draft-handlers.ts';
+import { createUnreadHandlers } from '../../znodes/service/unread-handlers.ts';
 import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
 import { createNodeHandlers } from '../../znodes/service/create-handlers.ts';
 import { createNodeWriteHandlers } from '../../znodes/service/node-write-handlers.ts';
@@ -107,6 +108,7 @@ export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<
     // The handlers that read znodes.
     ...createSourceHandlers(sources, connections, deps.windows),
     ...createWatchHandlers(connections, ports),
+    ...createUnreadHandlers(deps),
     // The handlers that change znodes.
     ...createNodeWriteHandlers(connections, createDeletionService(ports, connections, writer, emit), deps),
     ...createNodeHandlers(deps),

@@ -37,7 +37,7 @@ export async function createJobSessionProvider(
   connection: ActiveEnsembleConnection,
 ): Promise<JobSessionProvider> {
   const { ports } = deps;
-  const { profile, credentials, checkWrite, scheduler } = connection;
+  const { profile, credentials, checkWrite, scheduler, ownWrites } = connection;
   // Capture the settings now, because the connection may be closed or reopened with different settings while the job
   // runs.
   const settings = connection.routeSettings;
@@ -51,6 +51,7 @@ export async function createJobSessionProvider(
       routeSettings: settings,
       checkWrite,
       scheduler,
+      ownWrites,
     };
     const client = openConnectionSession(deps, session);
     routes.set(client, route);

@@ -27,6 +27,7 @@ import { EnsembleConfigWatcher } from './ensemble-config-watcher.ts';
 import { LogEntryBatchSender } from '../../shared/service/util/entry-batch-sender.ts';
 import { ConnectionEventFeed } from './watches/activity-feed.ts';
 import { ConnectionCache, summarizeEphemeralPaths } from './connection-cache.ts';
+import { OwnWrites } from './own-writes.ts';
 import { ProductionServerMatchTracker } from './production-alias.ts';
 import { SessionRenewer } from './session-renewer.ts';
 import { requiresUserAction } from './route.ts';
@@ -70,6 +71,7 @@ export class ActiveEnsembleConnection {
   readonly watchValues: WatchEventValues;
   readonly subscriptions: ZnodeSubscriptions;
   readonly notes = new ConnectionCache();
+  readonly ownWrites = new OwnWrites();
   readonly writePermit: TemporaryWritePermit;
   readonly binding: TargetBinding;
   readonly scheduler: RequestScheduler;
@@ -404,6 +406,7 @@ export class ActiveEnsembleConnection {
     this.writePermit.set(false);
     this.ensembleModel = this.#deps.createEnsembleModel(this);
     this.subscriptions.observed.clear(true);
+    this.ownWrites.clear();
     this.#sessionFeed.recordUnprovenEnsemble();
     this.#stateThrottle.request();
   }

@@ -50,15 +50,16 @@ export function openConnectionSession(
   { ports, openClient }: ConnectionSessionDeps,
   connection: Pick<
     ActiveEnsembleConnection,
-    'transport' | 'profile' | 'credentials' | 'routeSettings' | 'checkWrite' | 'scheduler'
+    'transport' | 'profile' | 'credentials' | 'routeSettings' | 'checkWrite' | 'scheduler' | 'ownWrites'
   >,
   overrides: Partial<Omit<ClientOptions, 'checkWrite'>> = {},
 ): ZooKeeper {
-  const { transport, profile, credentials, routeSettings, checkWrite, scheduler } = connection;
+  const { transport, profile, credentials, routeSettings, checkWrite, scheduler, ownWrites } = connection;
   return openClient({
     ...toClientOptions({ ...ports, transport }, profile, credentials),
     sasl: createSaslLogin(ports, routeSettings),
     scheduler,
+    onWritten: ownWrites.add,
     ...overrides,
     checkWrite,
   });
@@ -66,12 +67,13 @@ export function openConnectionSession(
 
 /** Opens a connection's own session. If it replaces another, it sends no write before its ensemble has been checked. */
 export function openMainSession(deps: ConnectionSessionDeps, connection: ActiveEnsembleConnection): ZooKeeper {
-  const { transport, profile, credentials, routeSettings, binding, scheduler } = connection;
+  const { transport, profile, credentials, routeSettings, binding, scheduler, ownWrites } = connection;
   const checkWrite = (): UsageError | null =>
     binding.pendingCheck === null
       ? connection.checkWrite()
       : new UsageError('TargetUnconfirmed', jobMessages.sessionUnchecked({ name: profile.name }));
-  return openConnectionSession(deps, { transport, profile, credentials, routeSettings, checkWrite, scheduler });
+  const session = { transport, profile, credentials, routeSettings, checkWrite, scheduler, ownWrites };
+  return openConnectionSession(deps, session);
 }
 
 /**

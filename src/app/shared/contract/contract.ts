@@ -16,6 +16,7 @@ import { timelineCommands, timelineEvents } from '../../history/contract/timelin
 import { nodeCommands, nodeEvents } from '../../znodes/contract/nodes.ts';
 import { valueWriteCommands } from '../../znodes/contract/value-writes.ts';
 import { draftCommands } from '../../znodes/contract/drafts.ts';
+import { unreadCommands } from '../../znodes/contract/unread.ts';
 import { routePromptCommands, routePromptEvents } from '../../connections/contract/route-prompts.ts';
 import { secretCommands, secretEvents } from '../../secrets/contract/secrets.ts';
 import { subscriptionCommands, subscriptionEvents } from '../../subscriptions/contract/subscriptions.ts';
@@ -40,6 +41,7 @@ export const APP_COMMANDS = {
   ...nodeCommands,
   ...valueWriteCommands,
   ...draftCommands,
+  ...unreadCommands,
   ...subscriptionCommands,
   ...aclEditorCommands,
   ...accessReportCommands,

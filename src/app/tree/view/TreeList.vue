@@ -23,6 +23,7 @@ import { useTreeRowClicks } from './use-tree-row-clicks.ts';
 import TreeStickyRows from './TreeStickyRows.vue';
 import { listRowAncestors, MAX_STICKY_ROWS } from './rows/sticky-ancestors.ts';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
+import { useUnreadStore } from '../../znodes/view/stores/unread.ts';
 
 const ROW_PX = 22;
 const COMFORTABLE_ROW_PX = 26;
@@ -53,6 +54,7 @@ const emit = defineEmits<{
 
 const { t, count } = useText();
 const app = useAppStore();
+const unread = useUnreadStore();
 const rowPx = computed(() => (app.settings.comfortable ? COMFORTABLE_ROW_PX : ROW_PX));
 const selectionHandlers = useTreeSelection(tree, selection);
 const drag = useTreeDrag(connectionId, selection);
@@ -95,9 +97,12 @@ function itemOf(row: number): TreeRowViewModel {
   return buildTreeRowViewModel(tree, row);
 }
 
+const getUnreadMark = ({ path, expanded }: TreeRowViewModel) => unread.getMark(connectionId, path, !expanded);
+
 /** Returns the screen-reader label of a row, including the meaning of its icons. */
 function getAriaLabel(view: TreeRowViewModel): string | undefined {
   if (view.note !== null) return undefined;
+  const unreadMark = getUnreadMark(view);
   // The count comes first, because the label must contain the row's visible text in one piece.
   const marks = [
     view.count !== null && view.count > 0 && count('tree.children', view.count),
@@ -106,6 +111,7 @@ function getAriaLabel(view: TreeRowViewModel): string | undefined {
     watched.has(view.path) && t('tree.marks.watched'),
     view.gone && t(view.ofRoot ? 'tree.marks.missing' : 'tree.marks.gone'),
     view.stale && t('tree.marks.stale'),
+    unreadMark !== undefined && t(`unread.mark.${unreadMark}`),
   ];
   const name = view.path === '/' ? chroot + view.name : view.name;
   const names =
@@ -251,6 +257,7 @@ defineExpose({
         :view="view"
         :badge="decorations.badgeOf(view.path)"
         :edit-status="decorations.editStatusOf(view.path)"
+        :unread="getUnreadMark(view)"
         :chroot="chroot"
         :query="query"
         :watched="watched.has(view.path)"

@@ -16,6 +16,8 @@ import type { TreeRowViewModel } from './tree-row-view.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
 import { isProblemStatus, type EditStatus } from '../../znodes/core/save-state.ts';
 import { isListOffered } from '../../shared/view/base/viewer.ts';
+import type { UnreadMarkKind } from '../../znodes/view/stores/unread.ts';
+import UnreadMark from '../../znodes/view/UnreadMark.vue';
 
 const { view, chroot } = defineProps<{
   view: TreeRowViewModel;
@@ -25,6 +27,7 @@ const { view, chroot } = defineProps<{
   query: string;
   editStatus?: EditStatus | undefined;
   badge?: TreeBadge | undefined;
+  unread?: UnreadMarkKind | undefined;
 }>();
 const emit = defineEmits<{ toggle: []; note: [] }>();
 
@@ -89,6 +92,7 @@ const action = computed(() => {
         </NodeName>
         <span v-if="view.readable" class="decoded truncate">{{ ` ${escapeForDisplay(view.readable.detail)}` }}</span>
       </span>
+      <UnreadMark v-if="unread" class="unread" :kind="unread" />
       <span class="marks push-end">
         <span
           v-if="editStatus"
@@ -206,6 +210,10 @@ const action = computed(() => {
 .decoded {
   flex: 1 1 0;
   margin-inline-start: var(--s-2);
+}
+
+.unread {
+  margin-inline-start: var(--s-1);
 }
 
 .marks {

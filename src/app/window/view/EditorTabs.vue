@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The tab bar of an editor group. A preview tab is in italics, and a dot marks unsaved edits. */
+/** The tab bar of an editor group. A preview tab is in italics, a dot marks unsaved edits, and a diamond an unread change. */
 import { Columns2, Ellipsis, File, X } from '@lucide/vue';
 import { useResizeObserver } from '@vueuse/core';
 import { computed, nextTick, shallowRef, useTemplateRef, watch } from 'vue';
@@ -30,11 +30,14 @@ import { useTabClosing } from './use-tab-closing.ts';
 import { useMenuCommands } from '../../shared/view/components/base/use-command-handler.ts';
 import { useTabMenu } from './use-tab-menu.ts';
 import { focusEditor } from '#app/workbench/view/editor-focus.ts';
+import { useUnreadStore } from '../../znodes/view/stores/unread.ts';
+import UnreadMark from '../../znodes/view/UnreadMark.vue';
 
 const { side, tabs, active } = defineProps<{ side: EditorSide; tabs: readonly GroupTab[]; active: TabRef | null }>();
 const { t } = useText();
 const commands = useCommandsStore();
 const workbench = useWorkbenchStore();
+const unread = useUnreadStore();
 const { close } = useTabClosing();
 const getMenu = useTabMenu(side);
 const strip = useTemplateRef<HTMLElement>('strip');
@@ -67,7 +70,9 @@ function describe({ connectionId, path }: GroupTab) {
   return { icon, name: text, ancestors: '', title: text, badges: badges?.length ? [...new Set(badges)] : ownBadge };
 }
 
-const entries = computed(() => tabs.map((tab) => ({ tab, key: toTabKey(tab), ...describe(tab) })));
+const entries = computed(() =>
+  tabs.map((tab) => ({ tab, key: toTabKey(tab), mark: unread.getMark(tab.connectionId, tab.path), ...describe(tab) })),
+);
 const findActiveElement = () => strip.value?.querySelector<HTMLElement>('[aria-selected="true"]');
 
 function show({ connectionId, path }: TabRef): void {
@@ -111,7 +116,7 @@ useResizeObserver(strip, revealActiveTab);
         @wheel.passive="strip?.scrollBy($event.deltaY, 0)"
       >
         <div
-          v-for="{ tab, key, icon, name, ancestors, title, badges } in entries"
+          v-for="{ tab, key, mark, icon, name, ancestors, title, badges } in entries"
           :key="key"
           class="tab"
           role="tab"
@@ -127,12 +132,14 @@ useResizeObserver(strip, revealActiveTab);
           @dragstart="onDragStart($event, tab)"
           @dragend="draggedTab = null"
         >
-          <component :is="icon" :size="14" aria-hidden="true" />
+          <UnreadMark v-if="mark" :kind="mark" />
+          <component :is="icon" v-else :size="14" aria-hidden="true" />
           <span v-if="isNonZnodeTabPath(tab.path)" class="name truncate">{{ name }}</span>
           <NodeName v-else class="name" :name="name" :neighbours="znodeNames" proportional />
           <NodeName v-if="ancestors" class="ancestors" :name="ancestors" proportional />
           <ConnectionBadge v-for="id in badges" :key="id" :connection-id="id" />
           <span v-if="tab.dirty" class="sr-only">{{ t('workbench.unsaved') }}</span>
+          <span v-if="mark" class="sr-only">{{ t(`unread.mark.${mark}`) }}</span>
           <!-- This button is for the mouse only. Keyboard users have the Close tab command. -->
           <span
             class="close"

@@ -6,12 +6,14 @@ import { hasLiveServers, isDataDirConnection, registerView } from '../../shared/
 import { appStartHooks } from '../../shared/view/base/start-hooks.ts';
 import { useMovedTabsStore } from '../../explorer/view/stores/moved-tabs.ts';
 import { useBookmarksStore } from '../../workbench/view/stores/bookmarks.ts';
+import { useUnreadStore } from '../../znodes/view/stores/unread.ts';
 import '../../activity/view/register.ts';
 import '../../watches/view/register.ts';
 import '../../ensemble/view/register.ts';
 
 appStartHooks.add(() => void useMovedTabsStore());
 appStartHooks.add(() => useBookmarksStore().start());
+appStartHooks.addForAll(() => useUnreadStore().start());
 
 registerView('overview', {
   title: 'view.overview.name',

@@ -21,6 +21,7 @@ import { CONNECTION_COMMANDS, useConnectionActions } from './use-connection-acti
 import { useEndSession } from './use-end-session.ts';
 import { useRecentTabs } from './use-recent-tabs.ts';
 import { useTabClosing } from './use-tab-closing.ts';
+import { useUnreadCommands } from './use-unread-commands.ts';
 import { focusEditor, focusView, keepEditorFocus } from '#app/workbench/view/editor-focus.ts';
 
 const FOCUSING_COMMANDS: readonly CommandId[] = ['nextTab', 'previousTab', 'lastUsedTab', 'leastUsedTab'];
@@ -155,4 +156,5 @@ function useTabCommands(): void {
 export function useWorkbenchCommands(): void {
   useConnectionCommands();
   useTabCommands();
+  useUnreadCommands();
 }

@@ -131,3 +131,20 @@ export function getUnreadChange(znode: FollowedZnode, isFavourite: boolean): Unr
   const kind = compareStamps(seen, current);
   return kind && { kind, seen, current, atMs: changedAtMs, changesOften: znode.changesOften && !isFavourite };
 }
+
+/** @param shown The state that the window showed, which is older than the current one while Auto-refresh is off. */
+export function markSeen(znode: FollowedZnode, shown: ZnodeStamp | null = znode.current): FollowedZnode {
+  const { seen, current } = znode;
+  const missed = compareStamps(shown, current);
+  if (missed === null || missed === 'aclChanged') return { ...znode, seen: current };
+  if (missed !== 'changed' || shown === null || current === null) return znode;
+  const isBetween = shown.mzxid > (seen?.mzxid ?? 0n) && shown.mzxid < current.mzxid;
+  return isBetween ? { ...znode, seen: shown } : znode;
+}
+
+/** Whether one write leads from the seen state to the current one, so that its author made the whole change. */
+export function isSingleWrite({ seen, current }: FollowedZnode): boolean {
+  if (current === null) return seen !== null;
+  const writes = current.version + current.aversion;
+  return seen?.czxid === current.czxid ? writes === seen.version + seen.aversion + 1 : writes === 0;
+}

@@ -22,6 +22,7 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { findWritableLocalEnsemble } from '../../lab/view/find-lab-ensemble.ts';
 import { useLensesStore } from '../../lenses/view/store.ts';
 import SampleEnsembleBanner from '../../local-ensemble/view/SampleEnsembleBanner.vue';
+import ChangedFavourites from './ChangedFavourites.vue';
 import DetectedApplications from './DetectedApplications.vue';
 import { findReferenceReply } from './ensemble-totals.ts';
 import OverviewFindings from './OverviewFindings.vue';
@@ -124,6 +125,7 @@ watch(isConnected, (connected) => {
     <div class="stack gap-4">
       <SampleEnsembleBanner :profile-id="connection.profileId" />
       <QuorumOutageSummary v-if="hasQuorumOutage(connectionId)" :connection-id="connectionId" />
+      <ChangedFavourites :connection-id="connectionId" />
       <ul v-if="servers.length > 0" class="cards" :aria-label="t('overview.servers')">
         <OverviewServerCard
           v-for="server in servers"

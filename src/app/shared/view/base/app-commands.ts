@@ -333,6 +333,8 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
   back: { keys: ['Alt+ArrowLeft'], menu: 'go:navigation' },
   forward: { keys: ['Alt+ArrowRight'], menu: 'go:navigation' },
   goToParent: { keys: ['Alt+ArrowUp'], menu: 'go:navigation' },
+  nextUnread: { keys: ['F4'], menu: 'go:unread', keywords: ['changed', 'mark', '修改', '标记'] },
+  clearUnread: { actsAtOnce: true, menu: 'go:unread', keywords: ['mark as read', 'dismiss', '已读', '标记'] },
   focusTree: { keys: ['Mod+Shift+E'], menu: 'go:focus' },
   find: { keys: ['Mod+F'], menu: 'go:focus', keywords: ['value', 'text', 'filter', '文本', '筛选'] },
   filterTree: { keys: ['Mod+Alt+F'], treeKeys: ['/'], menu: 'go:focus', keywords: ['find', '过滤', '查找'] },

@@ -23,7 +23,8 @@ const VIEWER_COMMANDS: ReadonlySet<string> = new Set(
   reopenTab closeTab closeConnection showMenu showPalette refresh toggleTree togglePanel showNotifications
   splitEditor focusOtherGroup joinGroups closeGroup themeSystem themeLight themeDark languageSystem
   goToPath back forward goToParent focusTree find filterTree focusNode showDataTab showChildrenTab showAclTab
-  showHistoryTab nextTab previousTab startPage nextConnection previousConnection showShortcuts showAbout`.split(/\s+/),
+  showHistoryTab nextTab previousTab startPage nextConnection previousConnection showShortcuts showAbout
+  nextUnread clearUnread`.split(/\s+/),
 );
 
 /** The commands of toolbars and menus that change only what this page shows, or copy from it. */

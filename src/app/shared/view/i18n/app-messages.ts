@@ -29,6 +29,7 @@ import { settingsMessages } from '#app/workbench/view/i18n/en/settings.ts';
 import { startMessages } from '#app/workbench/view/i18n/en/start.ts';
 import { jobsMessages } from '#app/jobs/view/i18n/en/jobs.ts';
 import { treeMessages } from '#app/tree/view/i18n/en/tree.ts';
+import { unreadMessages } from '#app/znodes/view/i18n/en/unread.ts';
 import { valueMessages } from '#app/values/view/i18n/en/value.ts';
 import { viewMessages } from '#app/workbench/view/i18n/en/views.ts';
 import { wordMessages } from './en/glossary.ts';
@@ -70,6 +71,7 @@ export const englishAppMessages = {
   start: startMessages,
   status: statusMessages,
   tree: treeMessages,
+  unread: unreadMessages,
   value: valueMessages,
   view: viewMessages,
   watches: watchesMessages,

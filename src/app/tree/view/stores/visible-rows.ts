@@ -6,6 +6,7 @@ import { MAX_ROWS_PER_CALL } from '#app/znodes/contract/nodes.ts';
 import { createStableComputed } from '#app/shared/view/base/stable-computed.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { ZnodeSubscription } from '#app/subscriptions/view/znode-subscription.ts';
+import { useUnreadStore } from '#app/znodes/view/stores/unread.ts';
 
 /** This is shorter than the pause between automatic listings, so rows that keep changing are still read. */
 const SCROLL_DEBOUNCE_MS = 80;
@@ -25,6 +26,7 @@ export function subscribeToVisibleRows<N extends RowsCall>(
 ): ZnodeSubscription<RowsByPath<N>> {
   const visiblePaths = createStableComputed(() => (isShown() ? getPaths().slice(0, MAX_ROWS_PER_CALL) : []));
   const subscribedPaths = shallowRef(visiblePaths.value);
+  const unread = useUnreadStore();
   let isAutomatic = false;
   const rows = new ZnodeSubscription<RowsByPath<N>>({
     connectionId,
@@ -35,6 +37,9 @@ export function subscribeToVisibleRows<N extends RowsCall>(
       const paths = subscribedPaths.value;
       const found = await getBackend().call<RowsCall>(name, { connectionId, paths, subscription }, { signal });
       return new Map(found.map((row, index) => [paths[index] as string, row]));
+    },
+    onValue(found) {
+      for (const [path, { stat }] of found) if (stat !== null) unread.observe(connectionId, path, stat);
     },
   });
   let timer: ReturnType<typeof setTimeout> | undefined;

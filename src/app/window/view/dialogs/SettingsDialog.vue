@@ -24,6 +24,7 @@ const form = reactive({
   editorFontSize: String(initial.editorFontSize),
   hideSecrets: initial.hideSecrets,
   liveRefresh: initial.liveRefresh,
+  markUnreadChanges: initial.markUnreadChanges,
   checkForUpdates: initial.checkForUpdates,
   wideNodeChildren: String(initial.wideNodeChildren),
   clusterPollMs: String(initial.clusterPollMs),
@@ -82,6 +83,7 @@ async function save(): Promise<void> {
     <Checkbox v-model="form.comfortable" :label="t('settings.comfortable')" />
     <Checkbox v-model="form.hideSecrets" :label="t('value.secrets.setting')" :hint="t('value.secrets.settingHint')" />
     <Checkbox v-model="form.liveRefresh" :label="t('settings.liveRefresh')" :hint="t('settings.liveRefreshHint')" />
+    <Checkbox v-model="form.markUnreadChanges" :label="t('unread.setting')" :hint="t('unread.settingHint')" />
     <TextField
       v-model="form.wideNodeChildren"
       mono

@@ -55,6 +55,11 @@ const CHANGES: Record<StoreName, (harness: ServiceHarness) => Promise<unknown>> 
   profiles: (h) => h.call('profiles.save', createProfileDraft()),
   settings: (h) => h.call('settings.set', { theme: 'dark' }),
   bookmarks: (h) => h.call('bookmarks.change', { profileId: 'p', add: { favourites: ['/a'] } }),
+  async 'seen-favourites'(h) {
+    const connectionId = await h.open();
+    const { lineage } = await h.call('unread.load', { connectionId, knownLineage: null });
+    return h.call('unread.save', { connectionId, lineage, seen: [{ path: '/a', stamp: null }], forgotten: [] });
+  },
   drafts: (h) => h.call('drafts.remove', { ids: [] }),
   'shared-connections': (h) => h.call('sharing.set', { profileId: 'a', isShared: true }),
   'expected-differences': (h) => {

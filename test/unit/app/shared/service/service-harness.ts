@@ -52,6 +52,7 @@ type StoreName =
   | 'backups'
   | 'snapshots'
   | 'bookmarks'
+  | 'seen-favourites'
   | 'drafts'
   | 'custom-formats'
   | 'expected-differences'
@@ -344,6 +345,7 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
     backups: createMemoryDocumentStore(),
     snapshots: createMemoryDocumentStore(),
     bookmarks: createMemoryDocumentStore(),
+    'seen-favourites': createMemoryDocumentStore(),
     drafts: createMemoryDocumentStore(),
     'custom-formats': createMemoryDocumentStore(),
     'expected-differences': createMemoryDocumentStore(),

@@ -38,6 +38,8 @@ export const commandMessages = {
   back: 'Go back',
   forward: 'Go forward',
   goToParent: 'Go to parent',
+  nextUnread: 'Go to next unread change',
+  clearUnread: 'Clear all unread changes',
   copyPath: 'Copy path',
   copyName: 'Copy name',
   copyData: 'Copy data',

@@ -39,6 +39,8 @@ export const commandMessages: TranslationOf<typeof en> = {
   back: '后退',
   forward: '前进',
   goToParent: '转到父节点',
+  nextUnread: '转到下一个未读变更',
+  clearUnread: '清除所有未读变更',
   copyPath: '复制路径',
   copyName: '复制名称',
   copyData: '复制数据',

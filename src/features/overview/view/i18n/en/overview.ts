@@ -39,6 +39,16 @@ export const overviewMessages = {
   unreadable: 'No READ permission on {paths}',
   unreadableText: 'Add credentials so that Zooscope can read and show these subtrees.',
   activity: 'Recent activity',
+  favourites: {
+    title: 'Favourites changed since you last saw them',
+    changed: 'Changed, {time}',
+    aclChanged: 'ACL changed',
+    created: 'Created',
+    recreated: 'Recreated',
+    deleted: 'Deleted',
+    openHistory: 'Open History',
+    clear: 'Clear list',
+  },
   openActivity: 'Open Activity view',
   recover: 'Recover from transaction logs…',
 };

@@ -41,6 +41,16 @@ export const overviewMessages: TranslationOf<typeof en> = {
   unreadable: '没有 {paths} 的 READ 权限',
   unreadableText: '添加凭据后，Zooscope 才能读取并显示这些子树。',
   activity: '最近操作',
+  favourites: {
+    title: '上次查看后有变更的收藏',
+    changed: '修改于 {time}',
+    aclChanged: 'ACL 已修改',
+    created: '已创建',
+    recreated: '已重建',
+    deleted: '已删除',
+    openHistory: '打开历史',
+    clear: '清空列表',
+  },
   openActivity: '查看操作记录',
   recover: '从事务日志恢复…',
 };

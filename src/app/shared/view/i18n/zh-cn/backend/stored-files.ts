@@ -9,6 +9,7 @@ export const storedFile: BackendTranslations<typeof storedFileMessages> = {
     settings: '设置',
     drafts: '草稿',
     bookmarks: '收藏和监听',
+    seenFavourites: '收藏节点上次查看的版本',
     customFormats: '自定义格式',
     expectedDifferences: '预期差异',
     tooManyExpectedKeys: '每对子树最多可标记 {n} 个预期不同的键。请改为在所有节点中标记，而不是逐个节点标记。',
