@@ -8,6 +8,7 @@ import { startWebApp } from './support/app.ts';
 import { captureScreenshotVariants, openAppPage } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
+  clickTreeRowMenuItem,
   getToast,
   getTreeRow,
   getZnodeDetailPane,
@@ -45,9 +46,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unread ch
     const first = await suite.open();
     const api = await first.app.api();
     const profileId = (await api.call('profiles.list', {}))[0]!.id;
-    const watches = [{ path: '/watched', kind: 'recursive' as const }];
-    await api.call('bookmarks.change', { profileId, add: { favourites: ['/starred', '/doomed', '/own'], watches } });
-    await openInTab(first.page, '/back');
+    await api.call('bookmarks.change', { profileId, add: { favourites: ['/starred', '/doomed', '/own'] } });
+    await waitUntilConnected(first.page);
     const input = (await openBottomPanel(first.page, 'Console')).getByRole('textbox');
     await input.fill('set /own pool.max=21');
     await input.press('Enter');
@@ -69,6 +69,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unread ch
     await runPaletteCommand(page, 'Show Overview');
     await getFavourites(page).getByRole('button', { name: /starred.*Changed/ }).waitFor();
     await getTab(page, 'Overview').dblclick();
+    await clickTreeRowMenuItem(page, '/watched', 'Watch');
     await openInTab(page, '/back');
     await openInTab(page, '/front');
 

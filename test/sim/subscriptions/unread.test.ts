@@ -118,7 +118,7 @@ test('a watch marks the ancestors of a change, but not of an ephemeral znode or 
   await addFavourites(['/w/starred']);
   await watch('/w');
   await world.set('/w/config/a', 'two');
-  await world.run(world.other.create('/w/live/member', null, { mode: CreateMode.Ephemeral }));
+  await world.run(world.other.create('/w/live/member', null, { mode: CreateMode.EPHEMERAL }));
   for (let beat = 0; beat < 10; beat++) {
     for (const path of ['/w/live/beat', '/w/starred']) await world.set(path, String(beat));
     await world.advance(1_000);

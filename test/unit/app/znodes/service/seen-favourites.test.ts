@@ -10,9 +10,10 @@ import {
 const STAMP = { czxid: 2n ** 60n, mzxid: 2n ** 60n + 1n, version: 1, aversion: 0, isEphemeral: false };
 
 /** A harness is seeded, so each one gives its saved connection the same ID. */
-async function start(store: MemoryDocumentStore, { paths = ['/a'], connectString = 'zk1:2181' } = {}) {
+async function start(store: MemoryDocumentStore, { ctime = 1n, connectString = 'zk1:2181' } = {}) {
   const harness = createServiceHarness({ stores: { 'seen-favourites': store } });
-  for (const path of paths) harness.ensemble.put(path, '');
+  harness.ensemble.put('/a', '');
+  for (const node of harness.ensemble.nodes.values()) node.stat = { ...node.stat, ctime };
   const connectionId = await harness.open({ connectString });
   const { lineage, favourites } = await harness.call('unread.load', { connectionId, knownLineage: null });
   const save = (path: string, fields = {}) =>
@@ -37,7 +38,7 @@ test('the same ensemble gets the stored stamps, and a save keeps those of other 
 });
 
 test.each([
-  ['a wiped ensemble', { paths: ['/other', '/a'] }],
+  ['a wiped ensemble', { ctime: 2n }],
   ['a copy at another address', { connectString: 'zk9:2181' }],
 ])('%s gets no stamps, and replaces them with its own', async (_, options) => {
   const store = await createFilledStore();
