@@ -67,7 +67,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unread ch
     onTestFinished(() => opened.close().then(() => app.stop()));
     await waitUntilConnected(page);
     await runPaletteCommand(page, 'Show Overview');
-    await getFavourites(page).getByRole('button', { name: /starred.*Changed/ }).waitFor();
+    await getFavourites(page)
+      .getByRole('button', { name: /starred.*Changed/ })
+      .waitFor();
     await getTab(page, 'Overview').dblclick();
     await clickTreeRowMenuItem(page, '/watched', 'Watch');
     await openInTab(page, '/back');
@@ -105,10 +107,14 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unread ch
     await other.create('/starred', 'pool.max=90');
     await other.delete('/own');
     await regainFocus(page);
-    await getFavourites(page).getByRole('button', { name: /own.*Deleted/ }).waitFor();
+    await getFavourites(page)
+      .getByRole('button', { name: /own.*Deleted/ })
+      .waitFor();
     expect(await findAxeViolations(page)).toEqual([]);
     await captureScreenshotVariants(app, page, 'unread-favourites');
-    await getFavourites(page).getByRole('button', { name: /starred.*Recreated/ }).click();
+    await getFavourites(page)
+      .getByRole('button', { name: /starred.*Recreated/ })
+      .click();
     await getZnodeDetailPane(page, '/starred').getByRole('tab', { name: 'History', selected: true }).waitFor();
     await runPaletteCommand(page, 'Clear all unread changes');
     await waitForNoMarks(page);

@@ -145,6 +145,7 @@ describeWithPrerequisites(['chromium', 'java', 'jcmd', 'zookeeper', 'nginx', 'op
     await other.addAuth('digest', Buffer.from(RIG_USERS.operator));
     await other.setData(CONFIG, Buffer.from('changed'), -1).finally(() => other.close());
     await ui.waitForEditorText(viewer, CONFIG, 'changed');
+    await viewer.getByRole('tab', { name: 'Changed since you last saw it' }).waitFor();
     await viewer.getByText('Data changed').first().click();
     await expectOnlyViewerControls('watch');
     await ui.getTreeRow(viewer, '/apps/shop').click({ modifiers: ['ControlOrMeta'] });

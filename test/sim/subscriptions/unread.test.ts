@@ -6,6 +6,7 @@ import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { useBookmarksStore } from '#app/workbench/view/stores/bookmarks.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { useUnreadStore } from '#app/znodes/view/stores/unread.ts';
+import { MAX_FOLLOWED_ZNODES } from '#app/znodes/view/unread/tracker.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
 import { toUtf8Bytes } from '../../unit/app/shared/view/fake-api.ts';
@@ -83,7 +84,12 @@ test('a minute at rest reads 100 stats and no value, and none while the setting 
   await world.set('/n1', 'two');
   await world.setAcl('/n2', OWNER_ACL);
   const requests = await world.recordRequests(() => world.advance(60_000));
-  expect(requests.toSorted()).toEqual(paths.slice(0, 100).map((path) => `exists ${path}`).sort());
+  expect(requests.toSorted()).toEqual(
+    paths
+      .slice(0, 100)
+      .map((path) => `exists ${path}`)
+      .sort(),
+  );
   expect(listMarks()).toEqual({ '/n1': 'changed' });
 
   useAppStore().settings = { ...useAppStore().settings, markUnreadChanges: false };
@@ -109,7 +115,12 @@ test.for(['', '/root'])("the app's own writes get no mark, with the chroot '%s'"
   await world.delete('/w/new');
   await world.create('/w/old');
   await world.advance(60_000);
-  expect(own.map((path) => unread.getMark(connectionId, path))).toEqual(['changed', 'aclChanged', 'created', 'deleted']);
+  expect(own.map((path) => unread.getMark(connectionId, path))).toEqual([
+    'changed',
+    'aclChanged',
+    'created',
+    'deleted',
+  ]);
 });
 
 test('a watch marks the ancestors of a change, but not of an ephemeral znode or a heartbeat', async () => {
@@ -126,7 +137,10 @@ test('a watch marks the ancestors of a change, but not of an ephemeral znode or 
   await world.advance(2_000);
 
   expect(listMarks()).toEqual({ '/w/config/a': 'changed', '/w/live/beat': 'often', '/w/starred': 'changed' });
-  expect(['/w/config', '/w/live'].map((path) => unread.getMark(connectionId, path, true))).toEqual(['below', undefined]);
+  expect(['/w/config', '/w/live'].map((path) => unread.getMark(connectionId, path, true))).toEqual([
+    'below',
+    undefined,
+  ]);
   unread.dismissAll();
   expect(listMarks()).toEqual({});
 });
@@ -145,4 +159,59 @@ test('a mark survives an outage, and a change during it is found on reconnecting
   world.network.setDown(false);
   await world.advance(10_000);
   expect(listMarks()).toEqual({ '/a': 'changed', '/b': 'changed' });
+});
+
+/** Replaces the result of the next call with this name. */
+function replaceNextResult(replacedName: string, result: unknown): void {
+  const backend = getBackend();
+  const { call } = backend;
+  const spy = vi.spyOn(backend, 'call').mockImplementation(async (name, params, options) => {
+    if (name !== replacedName) return call(name, params, options);
+    spy.mockRestore();
+    return result as never;
+  });
+}
+
+test('the mark of an own write whose reply came late goes away when the app reports a write there', async () => {
+  const { world, connectionId, listMarks, watch } = await start(['/a', '/a/b']);
+  await watch('/a');
+  const write = (path: string) =>
+    world.run(getBackend().call('node.write', { connectionId, path, data: null, version: 0 }));
+  replaceNextResult('unread.findOwn', [false]);
+  await write('/a/b');
+  await world.advance(2_000);
+  expect(listMarks()).toEqual({ '/a/b': 'changed' });
+
+  await write('/a');
+  await world.advance(2_000);
+  expect(listMarks()).toEqual({});
+});
+
+test('a session on another ensemble starts without marks', async () => {
+  const { world, listMarks, addFavourites, watch } = await start(['/a']);
+  await addFavourites(['/a']);
+  await watch('/a');
+  await world.set('/a', 'two');
+  await world.advance(2_000);
+  expect(listMarks()).toEqual({ '/a': 'changed' });
+
+  replaceNextResult('unread.load', { lineage: 'other', favourites: [] });
+  world.network.setDown(true);
+  await world.advance(2_000);
+  world.network.setDown(false);
+  await world.advance(10_000);
+  expect(listMarks()).toEqual({});
+});
+
+test('a watch that reports too many znodes displaces the oldest marks, but not that of a favourite', async () => {
+  const { world, connectionId, unread, addFavourites, watch } = await start(['/w', '/w/starred']);
+  await addFavourites(['/w/starred']);
+  await watch('/w');
+  await world.set('/w/starred', 'two');
+  for (let at = 0; at <= MAX_FOLLOWED_ZNODES; at += 100) {
+    await world.create(...Array.from({ length: 100 }, (_, index) => `/w/n${at + index}`));
+    await world.advance(1_000);
+  }
+  expect(unread.listMarkedPaths(connectionId)).toHaveLength(MAX_FOLLOWED_ZNODES);
+  expect(['/w/starred', '/w/n0'].map((path) => unread.getMark(connectionId, path))).toEqual(['changed', undefined]);
 });

@@ -42,7 +42,12 @@ function getShownState(doc: NodeEditorState | null): ShownState {
 }
 
 /** A znode is seen once it was in front in a focused window, and the user has then left it. */
-function followEditors(connectionId: string, tracker: UnreadTracker, front: Ref<readonly string[]>, read: RequestStats) {
+function followEditors(
+  connectionId: string,
+  tracker: UnreadTracker,
+  front: Ref<readonly string[]>,
+  read: RequestStats,
+) {
   const nodes = useNodeStore();
   const isFocused = useWindowFocus({ window });
   const getStates = () => new Map(front.value.map((path) => [path, getShownState(nodes.doc(connectionId, path))]));
@@ -111,12 +116,13 @@ export function trackConnection(connectionId: string): UnreadTracker {
     return [...new Set([...tabs, ...(favourites.value ?? [])])].slice(0, MAX_POLLED_ZNODES);
   });
 
-  const getPaths = (): readonly string[] => polled.value;
+  // The znodes in front have subscriptions.
+  const getPaths = (): readonly string[] => polled.value.filter((path) => !front.value.includes(path));
   const getSession = (): bigint | undefined => connections.liveSessions.get(connectionId);
   const tracker = new UnreadTracker({
     connectionId,
     getFavourites: () => favourites.value,
-    getPolledPaths: getPaths,
+    getPolledPaths: () => polled.value,
     isInFront: (path) => front.value.includes(path),
   });
   const read = startStatPoller({ connectionId, tracker, getPaths, isLive: () => getSession() !== undefined });
@@ -130,7 +136,7 @@ export function trackConnection(connectionId: string): UnreadTracker {
     },
     { immediate: true, flush: 'sync' },
   );
-  watch(polled, (now, before) => read(now.filter((path) => !before.includes(path) && !front.value.includes(path))));
+  watch(polled, (_, before) => read(getPaths().filter((path) => !before.includes(path))));
   watch(favourites, () => tracker.onFavouritesChanged());
   followEditors(connectionId, tracker, front, read);
 
@@ -142,7 +148,7 @@ export function trackConnection(connectionId: string): UnreadTracker {
     const isAffected = (path: string): boolean => isInSubtree(path, event.root);
     tracker.recheckOwnWrites(isAffected);
     // The app's write to a favourite must be stored as seen now, because its author is unknown after a restart.
-    read(polled.value.filter((path) => isAffected(path) && favourites.value?.includes(path)));
+    read(getPaths().filter((path) => isAffected(path) && favourites.value?.includes(path)));
   });
   onScopeDispose(() => {
     stopEvents();

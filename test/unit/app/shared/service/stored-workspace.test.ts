@@ -28,6 +28,19 @@ test('the setting for watch notifications of 56f751fd opens', async () => {
   expect(await harness.call('settings.get', {})).toMatchObject({ notifyOfWatchEvents: true });
 });
 
+test('the last seen versions of favourites of 15ce1d03 open', async () => {
+  const harness = createServiceHarness({ stores: { 'seen-favourites': loadSample('15ce1d03/seen-favourites.json') } });
+  harness.ensemble.put('/a', '');
+  const { favourites } = await harness.call('unread.load', { connectionId: await harness.open(), knownLineage: null });
+  expect(favourites).toEqual([
+    {
+      path: '/a',
+      stamp: { czxid: 0x1_0000_0002n, mzxid: 0x1_0000_0005n, version: 3, aversion: 1, isEphemeral: false },
+    },
+    { path: '/配置', stamp: null },
+  ]);
+});
+
 // A harness is seeded, so its first saved connection and its znodes are those of the sample.
 async function listSampleDrafts(host: 'electron' | 'web', commit = '77d445b4') {
   const harness = createServiceHarness({ host, stores: { drafts: loadSample(`${commit}/drafts.json`) } });
