@@ -14,7 +14,6 @@ import type { ReadPurpose } from '../model/read-cost.ts';
 import type { Stat } from '../model/stat.ts';
 import type { AddWatchMode, EventType, KeeperState, WatcherType } from '../model/watch.ts';
 import type { MultiOp, MultiReadOp, MultiResult } from '../wire/operations/multi.ts';
-import type { AppliedWrite } from './applied-write.ts';
 import type { LargeReadLoss } from './large-read-loss.ts';
 import type { ReadAccount, ReadPolicy } from './read-policy.ts';
 import type { ReplySize } from './request-size.ts';
@@ -132,6 +131,14 @@ export interface CompletedRequestRecord {
   readonly server: ServerAddress | null;
   /** The wall-clock time at which the request completed or failed, in milliseconds. */
   readonly atMs: number;
+}
+
+/** @internal A write that the server has confirmed. Its paths include the chroot. */
+export interface AppliedWrite {
+  readonly zxid: bigint;
+  readonly deletedPaths: readonly string[];
+  /** A stat has no zxid for the ACL, so only its version identifies this write. */
+  readonly acl?: { readonly path: string; readonly stat: Stat };
 }
 
 export interface WatchedEvent {

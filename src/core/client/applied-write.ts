@@ -4,15 +4,8 @@ import type { Stat } from '../model/stat.ts';
 import { prependChroot } from '../model/znode-path.ts';
 import { OpCode } from '../wire/op-code.ts';
 import type { MultiResult } from '../wire/operations/multi.ts';
+import type { AppliedWrite } from './api.ts';
 import type { ClientCall } from './call.ts';
-
-/** Its paths include the chroot. */
-export interface AppliedWrite {
-  readonly zxid: bigint;
-  readonly deletedPaths: readonly string[];
-  /** A stat has no zxid for the ACL, so only its version identifies this write. */
-  readonly acl?: { readonly path: string; readonly stat: Stat };
-}
 
 /** @param result What the call resolves with. */
 export function describeAppliedWrite(call: ClientCall, zxid: bigint, result: unknown): AppliedWrite {

@@ -30,8 +30,8 @@ import { listTreePaths } from './server.ts';
 const CALLS = `acl.read app.info cluster.status cluster.watch connections.close connections.list connections.open
   connections.reopen feed.history lenses.explain lenses.find lenses.listSecretPatterns lenses.read
   lenses.readRevisions lenses.readSample node.read node.stat node.summaries overview.detectUsages profiles.list
-  search.listChanges search.run settings.get subscriptions.end subscriptions.readAhead tree.children tree.stats watches.add watches.list watches.remove
-  window.setClosedConnections`.split(/\s+/);
+  search.listChanges search.run settings.get subscriptions.end subscriptions.readAhead tree.children tree.stats
+  unread.load unread.readStats watches.add watches.list watches.remove window.setClosedConnections`.split(/\s+/);
 const EVENTS = `cluster.changed connections.changed connections.closed feed.entries lenses.progress profiles.changed
   search.progress settings.changed subscriptions.invalidated subscriptions.outdated subscriptions.polling
   subscriptions.values watches.changed`.split(/\s+/);
@@ -97,6 +97,7 @@ test('of all calls, a viewer gets only the listed ones, and none on a connection
     sessionsMaxAgeMs: 0,
     paused: false,
     connectionIds: [],
+    knownLineage: null,
   };
   const allowed: string[] = [];
   for (const name of [...Object.keys(owner.services.commands), 'constructor'].sort()) {

@@ -1,6 +1,6 @@
 /** Remembers the latest writes of a connection's sessions, including those of its consoles and jobs. */
 
-import type { AppliedWrite } from '#core/client/applied-write.ts';
+import type { AppliedWrite } from '#core/client/api.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { listPathsFromRoot } from '#core/model/znode-path.ts';
 
