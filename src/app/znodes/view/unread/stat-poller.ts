@@ -61,7 +61,8 @@ export function startStatPoller({ connectionId, tracker, isLive, getPaths }: Pol
     },
     { immediate: true },
   );
-  useEventListener(window, 'focus', useThrottleFn(runRound, FOCUS_INTERVAL_MS, true));
+  const runThrottledRound = useThrottleFn(runRound, FOCUS_INTERVAL_MS, true);
+  useEventListener(window, 'focus', () => void runThrottledRound());
 
   return request;
 }
