@@ -20,7 +20,7 @@ const EVERYDAY_GROUPS = [
 ];
 
 const MORE_GROUPS = [
-  ['openInNewTab', 'openBeside', 'toggleFavourite', 'copyName', 'copyLink'],
+  ['openInNewTab', 'openBeside', 'toggleFavourite', 'labelFavourite', 'copyName', 'copyLink'],
   ['duplicateNodes', 'copyNode', 'moveNode', 'compareNode', 'undoLastWrite'],
   ['reportAccess', 'setAclBelow', 'editQuota'],
   ['asConfiguration', 'spaceBelow', 'refreshBranch', 'readNewest', 'removeRoot'],

@@ -115,6 +115,7 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
       focusEditor();
     },
     toggleFavourite: ({ connectionId, path }) => useBookmarksStore().toggleFavourite(connectionId, path),
+    labelFavourite: ({ connectionId, path }) => dialogs.open({ kind: 'favouriteLabel', connectionId, path }),
     removeRoot: ({ connectionId, path }) => trees.of(connectionId).removeRoot(path),
   };
 }

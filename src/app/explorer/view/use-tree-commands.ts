@@ -22,7 +22,7 @@ import { usePasteStore } from '../../tree/view/stores/paste.ts';
 /** These commands always apply to the focused row, even if other rows are selected. */
 const CURSOR_COMMANDS: ReadonlySet<NodeCommandId> = new Set(['refreshBranch', 'pasteNodes', 'undoLastWrite']);
 /** From a shortcut, the menu bar or the command box, these act on the open tab, so the workbench handles them. */
-const TAB_COMMANDS: ReadonlySet<NodeCommandId> = new Set(['copyPath', 'copyLink', 'toggleFavourite']);
+const TAB_COMMANDS: ReadonlySet<NodeCommandId> = new Set(['copyPath', 'copyLink', 'toggleFavourite', 'labelFavourite']);
 
 export interface TreeCommands {
   /** Handles a key that is pressed in the tree. */

@@ -22,6 +22,8 @@ import { useLinksStore } from './stores/links.ts';
 import { usePathCompletionStore } from '../../tree/view/stores/path-completion.ts';
 import { coversTree, useAutomaticPathListsStore, usePathListsStore } from '../../tree/view/stores/path-lists.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
+import { findFavouritesByLabel } from '../../workbench/core/bookmarks.ts';
+import { useBookmarksStore } from '../../workbench/view/stores/bookmarks.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { nodeNameSearchProviders } from '../../workbench/view/extensions.ts';
 import { findConnections } from './connection-choices.ts';
@@ -87,7 +89,8 @@ function findPaths(
 ) {
   const { paths, more } = usePathCompletionStore().findKnownPaths(connectionId, query, MAX_NAME_MATCHES, options);
   const others = paths.filter((path) => path !== typed?.path);
-  const sure = others.filter((path) => containsFragments(path, query));
+  const labelled = findFavouritesByLabel(useBookmarksStore().of(connectionId), query).slice(0, MAX_NAME_MATCHES);
+  const sure = [...new Set([...labelled, ...others.filter((path) => containsFragments(path, query))])];
   const guesses = others.filter((path) => !sure.includes(path));
 
   const isKnown = others.length < paths.length;

@@ -12,6 +12,7 @@ import { useClosedTabsStore } from '../../workbench/view/stores/closed-tabs.ts';
 import type { CommandId } from '../../shared/view/stores/commands.ts';
 import { useStandaloneViewStore } from '../../workbench/view/stores/standalone-view.ts';
 import { useTreeStore } from '../../tree/view/stores/tree.ts';
+import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import { useBookmarksStore } from '../../workbench/view/stores/bookmarks.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
@@ -149,6 +150,9 @@ function useTabCommands(): void {
   );
   handle('toggleFavourite', getNode, ({ connectionId, path }) =>
     useBookmarksStore().toggleFavourite(connectionId, path),
+  );
+  handle('labelFavourite', getNode, ({ connectionId, path }) =>
+    useDialogsStore().open({ kind: 'favouriteLabel', connectionId, path }),
   );
 }
 

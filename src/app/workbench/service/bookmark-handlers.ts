@@ -26,6 +26,8 @@ interface BookmarkDeps {
   readonly emit: ServiceEventEmitFn;
 }
 
+const serialize = ({ favourites, watches, labels }: Bookmarks): string => JSON.stringify([favourites, watches, labels]);
+
 export function createBookmarkHandlers(deps: BookmarkDeps): CommandHandlersFor<keyof typeof bookmarkCommands> {
   const { ports, notices, profiles, emit } = deps;
   const document = openStoredDocument(ports.openStore('bookmarks'), notices, BOOKMARKS_DOCUMENT);
@@ -35,8 +37,7 @@ export function createBookmarkHandlers(deps: BookmarkDeps): CommandHandlersFor<k
     await document.update((stored) => {
       const before = stored.connections.find((entry) => entry.profileId === profileId) ?? next;
       next = { profileId, ...step(before) };
-      if (JSON.stringify([before.favourites, before.watches]) === JSON.stringify([next.favourites, next.watches]))
-        return stored;
+      if (serialize(before) === serialize(next)) return stored;
       const others = stored.connections.filter((entry) => entry !== before);
       return { connections: next.favourites.length + next.watches.length === 0 ? others : [...others, next] };
     });

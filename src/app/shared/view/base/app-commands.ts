@@ -306,6 +306,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
   openInNewTab: { icon: SquarePlus, when: hasCommandTargetZnode, menu: 'node:tree' },
   openBeside: { icon: Columns2, when: hasCommandTargetZnode, menu: 'node:tree' },
   toggleFavourite: { icon: Star, menu: 'node:tree', keywords: ['favorite', 'add', 'bookmark', 'star', '书签'] },
+  labelFavourite: { icon: Tag, menu: 'node:tree', keywords: ['favorite', 'bookmark', 'alias', '书签', '别名'] },
   removeRoot: { icon: X, menu: 'node:tree' },
 
   /** Opens the app's menu when there is no native menu bar. This command is not in any menu itself. */

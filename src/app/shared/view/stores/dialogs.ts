@@ -77,6 +77,7 @@ export interface Dialogs {
   accessReport: { readonly connectionId: string; readonly path: string; readonly earlier?: EarlierAccessReport };
   saveAll: { readonly connectionId: string };
   closeTab: { readonly connectionId: string; readonly path: string };
+  favouriteLabel: { readonly connectionId: string; readonly path: string };
   /** Confirms closing a session. With `renew`, the connection is then reopened with its new settings. */
   endSession: {
     readonly connectionId: string;

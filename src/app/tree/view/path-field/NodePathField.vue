@@ -65,6 +65,7 @@ const isEnterWaiting = ref<boolean>(false);
 const active = computed(() => focused.value && edited.value);
 const { completedPaths, note, busy } = usePathCompletion(() => connectionId, inputText, active);
 const favourites = computed(() => (keep ? [] : bookmarks.of(connectionId ?? '').favourites));
+const getLabel = (favourite: string): string | undefined => bookmarks.getLabel(connectionId ?? '', favourite);
 const isQuery = computed(
   () => !keep && (connectionId === null || (edited.value && /^\s*[^\s/]/.test(inputText.value))),
 );
@@ -293,6 +294,7 @@ defineExpose({ focus, startWith });
               role="img"
               :aria-label="t('workbench.favourite')"
             />
+            <bdi v-if="getLabel(suggestion)" class="favourite-label truncate">{{ getLabel(suggestion) }}</bdi>
           </template>
           <template v-else>
             <component :is="suggestion.icon" class="sign" :size="12" aria-hidden="true" />
@@ -395,6 +397,11 @@ ul {
 .sign {
   flex: none;
   color: var(--accent);
+}
+
+.favourite-label {
+  flex: none;
+  max-width: 50%;
 }
 
 .detail {

@@ -71,8 +71,15 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     change(connectionId, of(connectionId).favourites.includes(path) ? { remove: entry } : { add: entry });
   }
 
+  const getLabel = (connectionId: string, path: string): string | undefined => of(connectionId).labels?.[path];
+
+  /** Makes the znode a favourite if it is none. An empty text removes the label, and keeps the favourite. */
+  function setLabel(connectionId: string, path: string, text: string): void {
+    change(connectionId, { add: { favourites: [path] }, label: { path, text } });
+  }
+
   /** Resolves when `of` has everything that is stored for a connection. */
   const waitUntilLoaded = (connectionId: string): Promise<void> => migrate(getProfileId(connectionId));
 
-  return { of, start, change, toggleFavourite, waitUntilLoaded };
+  return { of, start, change, toggleFavourite, getLabel, setLabel, waitUntilLoaded };
 });

@@ -45,7 +45,7 @@ describe('commands', () => {
       'cutNodes copyNodes pasteNodes duplicateNodes undoLastWrite',
       'nodeHistory snapshotNode exportNode importNode copyNode moveNode compareNode reportAccess setAclBelow editQuota asConfiguration',
       'copyPath copyName copyData copyLink',
-      'openInNewTab openBeside toggleFavourite removeRoot',
+      'openInNewTab openBeside toggleFavourite labelFavourite removeRoot',
     ]);
   });
 

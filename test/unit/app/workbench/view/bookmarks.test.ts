@@ -3,6 +3,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useWatchesStore } from '#app/watches/view/stores/watches.ts';
+import { MAX_LABEL_LENGTH } from '#app/workbench/contract/bookmark-limits.ts';
+import { findFavouritesByLabel } from '#app/workbench/core/bookmarks.ts';
 import { useBookmarksStore } from '#app/workbench/view/stores/bookmarks.ts';
 import { loadLegacyBookmarks } from '#app/workbench/view/stores/legacy-bookmarks.ts';
 import { DEFAULT_WORKBENCH_LAYOUT, saveWorkbenchLayout } from '#app/workbench/view/stores/layout.ts';
@@ -106,6 +108,55 @@ test('two windows that change favourites concurrently both keep their change, an
   windows.forEach((each, at) => each.toggleFavourite(connectionId, `/from-${at}`));
   await settle();
   for (const each of windows) expect(each.of(connectionId).favourites).toEqual(['/from-1', '/from-0']);
+});
+
+test('a label makes a favourite, reaches other windows, and can be changed and removed', async () => {
+  const [one, other] = [await openWindow(), await openWindow()];
+  one.setLabel(connectionId, '/a', ' Orders\n\tdatabase ');
+  await settle();
+  expect(other.of(connectionId)).toMatchObject({ favourites: ['/a'], labels: { '/a': 'Orders database' } });
+
+  other.setLabel(connectionId, '/a', '订单库');
+  await settle();
+  expect((await openWindow()).getLabel(connectionId, '/a')).toBe('订单库');
+
+  one.setLabel(connectionId, '/a', '');
+  await settle();
+  expect(await listStored()).toEqual([{ profileId, favourites: ['/a'], watches: [] }]);
+});
+
+test('a label ends with its favourite, and outlasts other changes', async () => {
+  const bookmarks = await openWindow();
+  bookmarks.setLabel(connectionId, '/a', 'first');
+  bookmarks.setLabel(connectionId, '/b', 'second');
+  bookmarks.toggleFavourite(connectionId, '/a');
+  bookmarks.toggleFavourite(connectionId, '/a');
+  await settle();
+  expect((await listStored())[0]?.labels).toEqual({ '/b': 'second' });
+});
+
+test('the backend refuses a label that is too long', async () => {
+  const setLabel = (length: number) =>
+    harness.call('bookmarks.change', {
+      profileId,
+      add: { favourites: ['/a'] },
+      label: { path: '/a', text: 'x'.repeat(length) },
+    });
+  await setLabel(MAX_LABEL_LENGTH);
+  await expect(setLabel(MAX_LABEL_LENGTH + 1)).rejects.toThrow();
+  expect((await listStored())[0]?.labels?.['/a']).toHaveLength(MAX_LABEL_LENGTH);
+});
+
+test.each([
+  ['orders', ['/exact', '/db']],
+  ['DATA ord', ['/db']],
+  ['订单', ['/cn']],
+  ['.*', []],
+  [' ', []],
+])('the query %j finds the labels of %j', (query, expected) => {
+  const labels = { '/db': 'Orders database', '/exact': 'Orders', '/cn': '生产订单库' };
+  const favourites = ['/db', '/plain', '/exact', '/cn'];
+  expect(findFavouritesByLabel({ favourites, watches: [], labels }, query)).toEqual(expected);
 });
 
 test('a favourite that cannot be stored is not shown as one', async () => {

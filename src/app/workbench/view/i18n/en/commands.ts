@@ -67,6 +67,7 @@ export const commandMessages = {
   reportAccess: 'Who has access…',
   setAclBelow: 'Set ACL recursively…',
   toggleFavourite: 'Toggle favourite',
+  labelFavourite: 'Label favourite…',
   nodeHistory: 'History',
   themeSystem: 'Theme: system',
   themeLight: 'Theme: light',

@@ -158,6 +158,14 @@ export const workbenchMessages = {
   ownSession: 'Session',
   favourite: 'Favourite',
   favouritesAndRecent: 'Favourites and recent',
+  favouriteLabel: {
+    title: 'Label {path}',
+    field: 'Label',
+    hint: 'Go to path finds the favourite by its label.',
+    hintForNew: 'The znode becomes a favourite, and Go to path finds it by its label.',
+    tooLong: 'A label can have at most {max} characters.',
+    remove: 'Remove label',
+  },
   views: 'Views',
   applications: 'Apps',
   pathList: {

@@ -68,6 +68,7 @@ export const commandMessages: TranslationOf<typeof en> = {
   reportAccess: '谁可以访问…',
   setAclBelow: '递归设置 ACL…',
   toggleFavourite: '收藏或取消收藏',
+  labelFavourite: '设置收藏备注…',
   nodeHistory: '历史',
   themeSystem: '主题：跟随系统',
   themeLight: '主题：浅色',

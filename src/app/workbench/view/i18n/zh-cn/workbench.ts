@@ -156,6 +156,14 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   ownSession: '会话',
   favourite: '收藏',
   favouritesAndRecent: '收藏与最近打开',
+  favouriteLabel: {
+    title: '为 {path} 设置备注',
+    field: '备注',
+    hint: '在“转到路径”中可按备注找到此收藏。',
+    hintForNew: '该节点将加入收藏，在“转到路径”中可按备注找到它。',
+    tooLong: '备注最多 {max} 个字符。',
+    remove: '移除备注',
+  },
   views: '视图',
   applications: '应用',
   pathList: {
