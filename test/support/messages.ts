@@ -11,6 +11,7 @@ import '../../src/hosts/renderer/features.ts';
 import '../../src/features/log-analysis/view/messages.ts';
 import '../../src/app/acl/view/report/messages.ts';
 import '../../src/app/compare/view/changes/messages.ts';
+import '../../src/app/explorer/view/unread/messages.ts';
 import '../../src/app/history/view/timeline-messages.ts';
 import '../../src/features/transfer/view/form-messages.ts';
 

@@ -4,6 +4,9 @@ import { findMaskedSpans } from './masks.ts';
 import { isNeverSecret } from './readable-settings.ts';
 import { replaceSpans, type SecretSpan } from './secrets.ts';
 
+/** Each secret costs one search of the other text. */
+const MAX_REPEATED_SECRETS = 200;
+
 export interface MaskableText {
   readonly text: string;
   /** They are sorted, and do not overlap. */
@@ -58,3 +61,18 @@ export function sliceMasked(source: MaskableText, start = 0, end = source.text.l
 /** Returns the texts that the masks hide. */
 export const listSecrets = ({ text, secrets }: MaskableText): string[] =>
   secrets.map(({ start, end }) => text.slice(start, end));
+
+/** Finds the secrets of `source` in another version of its text, where they may have an ordinary name. */
+export function findRepeatedSecrets(text: string, source: MaskableText): SecretSpan[] {
+  const visible = replaceSpans(source.text, source.secrets);
+  const spans: SecretSpan[] = [];
+  for (const secret of new Set(listSecrets({ ...source, secrets: source.secrets.slice(0, MAX_REPEATED_SECRETS) }))) {
+    // A value such as `true` also appears in other settings.
+    if (visible.includes(secret)) continue;
+    for (let start = text.indexOf(secret); start >= 0; start = text.indexOf(secret, start + secret.length)) {
+      const end = start + secret.length;
+      if (!/\w/.test(text.charAt(start - 1) + text.charAt(end))) spans.push({ start, end });
+    }
+  }
+  return spans;
+}

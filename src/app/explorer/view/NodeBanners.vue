@@ -3,8 +3,7 @@
  * Shows banners for an open znode when it changes on the server or when a read or save fails, with the available
  * actions.
  */
-import { refAutoReset } from '@vueuse/core';
-import { computed, defineAsyncComponent, watch } from 'vue';
+import { computed, defineAsyncComponent } from 'vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import {
@@ -42,8 +41,6 @@ const saves = useSavesStore();
 const edit = toEditRef('data', doc.connectionId, doc.path);
 const saveFailure = computed(() => saves.getFailure(edit));
 
-const FLASH_MS = 2_400;
-
 const dirty = computed(() => hasUnsavedData(doc));
 const remoteChange = computed(() => (dirty.value && !doc.theirsSeen ? doc.theirs : null));
 /** Whether the save may have exceeded jute.maxbuffer. A server then closes the connection without giving a reason. */
@@ -58,11 +55,6 @@ const failureTitle = computed(() => {
   if (saveFailure.value === null) return 'node.banner.readFailed';
   return saveFailure.value.retrySafe ? 'node.banner.saveFailed' : 'node.banner.saveUnconfirmed';
 });
-const flash = refAutoReset(false, FLASH_MS);
-watch(
-  () => doc.refreshes,
-  () => (flash.value = true),
-);
 const saslOffer = useSaslOffer(() =>
   doc.base && failure.value?.code === 'NoAuth' && failure.value.denial?.schemes.includes('sasl') !== false
     ? { connectionId: doc.connectionId, path: doc.path }
@@ -120,39 +112,11 @@ const saslOffer = useSaslOffer(() =>
       <Button v-if="saveFailure" size="small" @click="saves.dismiss(edit)">{{ t('common.dismiss') }}</Button>
     </ErrorNote>
   </div>
-  <div v-if="flash && doc.base && !dirty" class="flash" role="status">
-    {{ t('node.banner.updated', { version: doc.base.stat.version }) }}
-  </div>
 </template>
 
 <style scoped>
 .failure {
   flex: none;
   padding: var(--s-2);
-}
-
-.flash {
-  position: absolute;
-  top: var(--s-2);
-  right: var(--s-4);
-  z-index: var(--layer-sticky);
-  padding: 2px 8px;
-  border-radius: var(--radius-m);
-  background: var(--accent-soft);
-  box-shadow: var(--shadow-raised);
-  color: var(--accent);
-  font-size: var(--text-xs);
-  pointer-events: none;
-  animation: fade 2.4s ease-out forwards;
-}
-
-@keyframes fade {
-  70% {
-    opacity: 1;
-  }
-
-  100% {
-    opacity: 0;
-  }
 }
 </style>

@@ -4,15 +4,17 @@
  * its `DataTabModel`, and a child component with state of its own needs the tab's key.
  */
 import { Eye, EyeOff, FileCog, FileDiff, Search, Undo2 } from '@lucide/vue';
-import { computed, defineAsyncComponent, ref, useTemplateRef } from 'vue';
+import { computed, defineAsyncComponent, ref, shallowRef, useTemplateRef } from 'vue';
 import MonacoEditor from '../../values/view/editor/MonacoEditor.vue';
 import type { EditorKeyboardState } from '../../values/view/editor/tab-focus-escape.ts';
+import type { TextDecorations } from '../../values/view/editor/model-text.ts';
 import { VALUE_LAYER_CODECS } from '#core/values/layers.ts';
 import { isTextEncodingLayer, getLayerNames } from '../../values/view/layered-value.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { hasUnsavedData, useNodeStore, getServerValue } from '../../znodes/view/stores/node.ts';
+import { useUnreadStore } from '../../znodes/view/stores/unread.ts';
 import { useInspectorPreferencesStore } from './stores/inspector-preferences.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
@@ -38,12 +40,14 @@ import { getWriteUnlock } from '../../connections/view/stores/connections.ts';
 import { listDraftWarnings } from './use-save-node-value.ts';
 
 const CustomFormatNotes = defineAsyncComponent(() => import('./CustomFormatNotes.vue'));
+const UnreadChangeBar = defineAsyncComponent(() => import('./unread/UnreadChangeBar.vue'));
 
 const { tab } = defineProps<{ tab: ZnodeTab; openTabs: readonly ZnodeTab[] }>();
 
 const { t } = useText();
 const { bytes } = useFormat();
 const nodes = useNodeStore();
+const unread = useUnreadStore();
 const inspector = useInspectorPreferencesStore();
 const editor = useTemplateRef<InstanceType<typeof MonacoEditor>>('editor');
 
@@ -61,6 +65,10 @@ const formatSuffix = computed(() =>
 const isProperties = computed(() => view.value.shown.value.mode === 'properties' && model.value.binaryAsJson === null);
 const hidesSecrets = computed(() => model.value.secrets.hidden.value);
 const showsViewer = computed(() => model.value.isHex || model.value.layout === 'table');
+const unreadChange = computed(() =>
+  unread.isEnabled && model.value.isShown ? unread.get(tab.connectionId, tab.path) : null,
+);
+const unreadLines = shallowRef<TextDecorations | null>(null);
 const cursorText = computed(() => {
   const position = model.value.cursor;
   if (position === null) return '';
@@ -146,12 +154,20 @@ useNodeSaveAction({
       :wrap="inspector.preferences.wrapsLines"
       :hidden-secrets="model.secrets.forEditor.value"
       :match="tab.requestedMatch"
+      :decorations="unreadLines"
       @match-handled="tab.endMatchRequest"
       @cursor="model.setCursor"
       @keyboard="keyboard = $event"
     />
     <!-- Notices differ between znodes. They are below the editor, so that they never move its text. -->
     <div v-if="doc.base" class="notices">
+      <UnreadChangeBar
+        v-if="unreadChange"
+        :key="tab.id"
+        :tab="tab"
+        :change="unreadChange"
+        @decorate="unreadLines = $event"
+      />
       <ValueLayerBar
         v-if="model.showsLayerBar"
         :path="doc.path"

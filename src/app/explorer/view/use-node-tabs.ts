@@ -2,7 +2,7 @@
 
 import { computed, ref, shallowRef, watch, type Ref } from 'vue';
 import type { ValueMatch } from '#core/values/value-match.ts';
-import { historyRequest, type HistoryMode } from '../../compare/view/changes/open-history.ts';
+import { historyRequest, type ComparedVersions, type HistoryMode } from '../../compare/view/changes/open-history.ts';
 import { isViewer } from '../../shared/view/base/viewer.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -63,17 +63,24 @@ function keepChildrenModeSaved(connectionId: string, path: string, getMode: () =
 /** Returns the mode of the History tab, which is null until a request or the tab itself has chosen one. */
 function useHistoryRequests(connectionId: string, path: string, selectedTab: Ref<NodeViewTab | null>) {
   const mode = ref<HistoryMode | null>(null);
+  const comparedVersions = shallowRef<ComparedVersions | null>(null);
   watch(
     historyRequest,
     (request) => {
       if (request?.connectionId !== connectionId || request.path !== path) return;
       selectedTab.value = 'history';
       mode.value = request.mode ?? mode.value;
+      comparedVersions.value = request.compared ?? null;
       historyRequest.value = null;
     },
     { immediate: true },
   );
-  return { historyMode: mode, selectHistoryMode: (next: HistoryMode) => void (mode.value = next) };
+  return {
+    historyMode: mode,
+    selectHistoryMode: (next: HistoryMode) => void (mode.value = next),
+    comparedVersions,
+    endComparisonRequest: () => void (comparedVersions.value = null),
+  };
 }
 
 export function useNodeTabs(connectionId: string, path: string, doc: Readonly<Ref<NodeEditorState>>) {

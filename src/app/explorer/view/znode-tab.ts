@@ -15,6 +15,7 @@ import type { NodeSaveAction } from '../../znodes/view/node-save-action.ts';
 import { createNodeEditorState } from '../../znodes/view/stores/node-doc.ts';
 import { useNodeStore, type NodeEditorState } from '../../znodes/view/stores/node.ts';
 import { useZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
+import { useSeenValues } from './unread/use-seen-values.ts';
 import { useDataTabModel, type DataTabModel } from './use-data-tab-model.ts';
 import { useNodeTabs } from './use-node-tabs.ts';
 import { useSaveAndClose } from './use-save-and-close.ts';
@@ -69,6 +70,7 @@ function createZnodeTab({ connectionId, path }: TabRef, isShown: Readonly<Ref<bo
   const state = useZnodeState({ connectionId, path }, isShown);
   const { doc, access } = state;
   const subTabs = useNodeTabs(connectionId, path, doc);
+  useSeenValues(doc);
   useSaveAndClose(connectionId, path, { ...subTabs, saveAction, isShown });
   watch(
     () => subTabs.editedTabs.value.length > 0,

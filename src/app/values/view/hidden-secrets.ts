@@ -1,15 +1,18 @@
 /** Finds the parts of a displayed text to hide, for editors, diffs and summaries alike. */
 
 import { prependChroot } from '#core/model/znode-path.ts';
-import { findWholeValueSpans, sliceMasked, type MaskableText } from '#core/values/maskable-text.ts';
+import {
+  findRepeatedSecrets,
+  findWholeValueSpans,
+  sliceMasked,
+  type MaskableText,
+} from '#core/values/maskable-text.ts';
 import { findMaskedSpans } from '#core/values/masks.ts';
 import { SECRET_MASK, mergeSpans, replaceSpans, type SecretSpan } from '#core/values/secrets.ts';
 import { isSecretPath } from '#core/values/znode-secrets.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { defineExtensionPoint } from '../../shared/view/base/extension-point.ts';
 
-/** Each stored secret costs one search of the edited text. */
-const MAX_STORED_SECRETS = 200;
 /** Monaco cuts an announcement at twice this length. */
 const MAX_COMPARED_LENGTH = 10_000;
 
@@ -44,22 +47,8 @@ function scan(text: string, path: string): readonly SecretSpan[] {
   return result.secrets;
 }
 
-function findStoredSecrets(text: string, stored: string, path: string): SecretSpan[] {
-  const secrets = scan(stored, path);
-  const visible = replaceSpans(stored, secrets);
-  const spans: SecretSpan[] = [];
-  for (const secret of new Set(
-    secrets.slice(0, MAX_STORED_SECRETS).map(({ start, end }) => stored.slice(start, end)),
-  )) {
-    // A value such as `true` also appears in other settings.
-    if (visible.includes(secret)) continue;
-    for (let start = text.indexOf(secret); start >= 0; start = text.indexOf(secret, start + secret.length)) {
-      const end = start + secret.length;
-      if (!/\w/.test(text.charAt(start - 1) + text.charAt(end))) spans.push({ start, end });
-    }
-  }
-  return spans;
-}
+const findStoredSecrets = (text: string, stored: string, path: string): SecretSpan[] =>
+  findRepeatedSecrets(text, { text: stored, secrets: scan(stored, path) });
 
 /** A mask that was pasted or stored as text is not hidden, because it must not look like a secret. */
 export function findHiddenSpans(text: string, hidden: HiddenSecrets | null): SecretSpan[] {

@@ -92,6 +92,23 @@ function toListedSetting(
   };
 }
 
+/** Masks the keys and values of the differences between two texts, and keeps their order. */
+export function* maskSettings(
+  differences: readonly SettingDifference[],
+  sides: readonly [MaskableText, MaskableText],
+): TimeSlicedTask<ListedSetting[]> {
+  const names = differences.flatMap(({ key, namedKey = '', document }) => [key, namedKey, document?.name ?? '']);
+  const wordsInNames = new Set(names.flatMap((name) => name.match(WORD) ?? []));
+  const hiddenWords = new Set(listHiddenWords(sides, wordsInNames));
+
+  const settings: ListedSetting[] = [];
+  for (const difference of differences) {
+    yield;
+    settings.push(toListedSetting(difference, sides, hiddenWords));
+  }
+  return settings;
+}
+
 /** The result has no `settings` if the values cannot be compared by setting. */
 export function* listSettings(
   dataA: Uint8Array | null,
@@ -111,15 +128,6 @@ export function* listSettings(
 
   const sideA = findSecretsOfValue(a.text, znode);
   yield;
-  const sides = [sideA, findSecretsOfValue(b.text, znode)] as const;
-  const names = diff.differences.flatMap(({ key, namedKey = '', document }) => [key, namedKey, document?.name ?? '']);
-  const wordsInNames = new Set(names.flatMap((name) => name.match(WORD) ?? []));
-  const hiddenWords = new Set(listHiddenWords(sides, wordsInNames));
-
-  const settings: ListedSetting[] = [];
-  for (const difference of diff.differences) {
-    yield;
-    settings.push(toListedSetting(difference, sides, hiddenWords));
-  }
+  const settings = yield* maskSettings(diff.differences, [sideA, findSecretsOfValue(b.text, znode)]);
   return diff.formattingDiffers || a.layers !== b.layers ? { settings, formattingDiffers: true } : { settings };
 }

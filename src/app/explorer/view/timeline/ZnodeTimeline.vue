@@ -61,6 +61,18 @@ const selected = computed(() => rows.value[selectedAt.value]);
 watch([selected, state.isLoaded], ([row, isLoaded]) => {
   if (row && isLoaded && formats.find(connectionId, path, tab.doc.chosenFormatId)) selectedKey.value = row.key;
 });
+// The rows can arrive after the request for a comparison. If History lacks the older version, the usual one is shown.
+watch(
+  [() => tab.comparedVersions, rows],
+  ([compared]) => {
+    const to = compared && findDataRow(compared.to);
+    if (!compared || !to) return;
+    selectedKey.value = to.key;
+    baseKey.value = findDataRow(compared.from)?.key ?? null;
+    if (baseKey.value !== null || state.isLoaded.value) tab.endComparisonRequest();
+  },
+  { immediate: true },
+);
 const columns = computed((): Column<never>[] => [
   ...listColumns(rows.value).map((key) => ({ key, label: t(`timeline.columns.${key}`), ...COLUMN_TRAITS[key] })),
   { key: 'restore', label: '', kind: 'buttons' },
@@ -103,6 +115,10 @@ function startWatch(): void {
   watches
     .add(connectionId, path, 'persistent')
     .catch((error: unknown) => toasts.showError(t('watches.addFailed'), error, connectionId));
+}
+
+function findDataRow(zxid: bigint): TimelineRow | undefined {
+  return rows.value.find((row) => (row.kind === 'create' || row.kind === 'setData') && row.zxid === zxid);
 }
 
 function isCurrent(row: TimelineRow): boolean {

@@ -21,7 +21,7 @@ import { useEditorFont } from './editor-font.ts';
 import { getSharedEditorOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
 import { maskHiddenSecrets, type HiddenSecrets } from '../hidden-secrets.ts';
-import { LARGE_TEXT_LENGTH, createDocumentModel, replaceModelText } from './model-text.ts';
+import { LARGE_TEXT_LENGTH, createDocumentModel, replaceModelText, type TextDecorations } from './model-text.ts';
 import { restoreLineEndings } from './monaco-text.ts';
 import { SecretMasks, toEditorRange } from './secret-masks.ts';
 import { enableTabFocusEscape, type EditorKeyboardState } from './tab-focus-escape.ts';
@@ -47,6 +47,7 @@ const {
   document = undefined,
   hiddenSecrets = null,
   match = null,
+  decorations = null,
 } = defineProps<{
   language?: string | undefined;
   readOnly?: boolean | undefined;
@@ -66,6 +67,8 @@ const {
   hiddenSecrets?: HiddenSecrets | null | undefined;
   /** A search match to select as soon as the text has it. Reset it on `matchHandled`. */
   match?: ValueMatch | null | undefined;
+  /** They are drawn once the editor has their text, and then follow the user's edits. */
+  decorations?: TextDecorations | null | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 const emit = defineEmits<{
@@ -104,6 +107,7 @@ let attached: { readonly document: EditorDocument; readonly state: DocumentModel
 /** The features that are fast enough for the text. They are determined when it is replaced, not on every keystroke. */
 let allowedFeatures = getAllowedEditorFeatures('');
 let masks: SecretMasks | undefined;
+let drawnDecorations: editor.IEditorDecorationsCollection | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
 let isReplacing = false;
 let wasHidden = false;
@@ -140,6 +144,7 @@ function replaceText(api: Monaco, codeEditor: editor.ICodeEditor, state: Documen
   replaceModelText(api, codeEditor, state, getContent());
   isReplacing = false;
   masks?.hideAll();
+  drawnDecorations?.clear();
   cancelEmit();
 }
 
@@ -188,6 +193,12 @@ function markProblem(api: Monaco, { model }: DocumentModel): void {
   api.editor.setModelMarkers(model, 'value', problem === null ? [] : [{ ...range, message, severity }]);
 }
 
+function drawDecorations(): void {
+  const hasPendingEdit = timer !== undefined;
+  if (decorations === null) drawnDecorations?.clear();
+  else if (decorations.text === attached?.state.text && !hasPendingEdit) drawnDecorations?.set(decorations.items);
+}
+
 function openRequestedFind(): void {
   if (attached === null || !isFindRequested) return;
   isFindRequested = false;
@@ -226,6 +237,7 @@ function update(): void {
     if (state.text !== text.value || state.revision !== revision) replaceText(api, codeEditor, state);
     api.editor.setModelLanguage(state.model, getLanguage());
     markProblem(api, state);
+    drawDecorations();
     selectMatch(api, codeEditor, state);
   }
   wasHidden = next === null;
@@ -244,6 +256,7 @@ function create(): void {
   // The click that takes the focus may replace a preview tab, unless an edit has already pinned that tab.
   codeEditor.onDidBlurEditorText(flush);
   masks = new SecretMasks(codeEditor, () => hiddenSecrets);
+  drawnDecorations = codeEditor.createDecorationsCollection();
   codeEditor.onDidChangeCursorPosition(({ position: { lineNumber, column } }) =>
     emit('cursor', { line: lineNumber, column }),
   );
@@ -260,6 +273,7 @@ watch([monaco, host], () => requestAnimationFrame(() => setTimeout(create)));
 watch(() => [shownDocument.value, text.value, revision, problem, match, language, wrap, getOptions()], update, {
   flush: 'post',
 });
+watch(() => decorations, drawDecorations, { flush: 'post' });
 // A save changes the stored text, and so hides a revealed secret.
 watch([() => hiddenSecrets?.isWholeValue, () => hiddenSecrets?.stored], () => masks?.hideAll(), { flush: 'post' });
 

@@ -13,6 +13,12 @@ interface DocumentContent {
   readonly revision: number;
 }
 
+/** Decorations whose positions refer to `text`. */
+export interface TextDecorations {
+  readonly text: string;
+  readonly items: readonly editor.IModelDeltaDecoration[];
+}
+
 /** Monaco's own choice would be wrong on Windows for a text without line breaks. */
 export function setLineEnding({ editor: { EndOfLineSequence } }: Monaco, model: editor.ITextModel, text: string): void {
   model.setEOL(text.includes('\r\n') ? EndOfLineSequence.CRLF : EndOfLineSequence.LF);

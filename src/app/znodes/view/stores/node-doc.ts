@@ -66,7 +66,7 @@ export interface NodeEditorState {
   readonly failure: Failure | null;
   /** Set while the stat in `base` is from before a move, or from before a multi, which returns no stats. */
   readonly isMoved?: boolean;
-  /** The number of times that a read has replaced the displayed data. Views watch this to highlight the update. */
+  /** The number of times that a read has replaced the displayed data. The editor then clears its undo stack. */
   readonly refreshes: number;
 }
 

@@ -23,6 +23,13 @@ test('the favourites and watches of 19ceb302 open', async () => {
   ]);
 });
 
+test('the labels of 565c7f62d open', async () => {
+  const harness = createServiceHarness({ stores: { bookmarks: loadSample('565c7f62d/bookmarks.json') } });
+  expect(await harness.call('bookmarks.list', {})).toMatchObject([
+    { favourites: ['/config', '/配置'], labels: { '/配置': '订单 settings' } },
+  ]);
+});
+
 test('the setting for watch notifications of 56f751fd opens', async () => {
   const harness = createServiceHarness({ stores: { settings: loadSample('56f751fd/settings.json') } });
   expect(await harness.call('settings.get', {})).toMatchObject({ notifyOfWatchEvents: true });

@@ -111,7 +111,8 @@ test('two windows that change favourites concurrently both keep their change, an
 });
 
 test('a label makes a favourite, reaches other windows, and can be changed and removed', async () => {
-  const [one, other] = [await openWindow(), await openWindow()];
+  const one = await openWindow();
+  const other = await openWindow();
   one.setLabel(connectionId, '/a', ' Orders\n\tdatabase ');
   await settle();
   expect(other.of(connectionId)).toMatchObject({ favourites: ['/a'], labels: { '/a': 'Orders database' } });

@@ -109,7 +109,6 @@ export const nodeMessages = {
     keepMine: 'Keep mine',
     stale: 'The znode changed on the server.',
     showNow: 'Refresh',
-    updated: 'Updated to version {version}',
     saveUnconfirmed:
       'The server did not confirm the save, so the data may or may not have changed. Your changes are still in the editor.',
     saveFailed: 'The data was not saved. Your changes are still in the editor.',

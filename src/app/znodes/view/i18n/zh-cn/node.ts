@@ -109,7 +109,6 @@ export const nodeMessages: TranslationOf<typeof en> = {
     keepMine: '保留我的修改',
     stale: '该节点在服务器上已被修改。',
     showNow: '刷新',
-    updated: '已更新到版本 {version}',
     saveUnconfirmed: '服务器未确认此次保存，无法确定数据是否已修改。您的修改仍保留在编辑器中。',
     saveFailed: '数据保存失败，您的修改仍保留在编辑器中。',
     perhapsTooLarge: '请求大小超过 jute.maxbuffer 时，服务器会断开连接。当前数据（{size}）可能过大。',
