@@ -106,7 +106,7 @@ export const getDraftEncodingError = (doc: NodeEditorState): LayeredValueEdit['u
   doc.draft?.within?.unwritable ?? null;
 
 /** Compares two values byte by byte. Null equals only null, not an empty value. */
-export function isSameNodeData(a: ZnodeValueBytes, b: ZnodeValueBytes): boolean {
+export function isSameNodeData(a: Uint8Array | null, b: Uint8Array | null): boolean {
   if (a === null || b === null) return a === b;
   if (a.length !== b.length) return false;
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
