@@ -63,11 +63,17 @@ describeWithPrerequisites(['chromium'], 'a custom format', () => {
     await captureScreenshotVariants(app, page, 'custom-format-history');
 
     await selectNodeTab(page, 'Data');
+    // The old value would have to be decoded, so the lines of another client's change get no marks.
+    await other.setData('/vault', Buffer.from('ubfg=bargjb\ncbeg=1'), -1);
+    await waitForEditorText(page, '/vault', 'port=1');
+    await page.getByRole('group', { name: 'Unread change' }).getByText('The data changed at').waitFor();
+    expect(await page.locator('.unread-line').count()).toBe(0);
+
     await page.getByRole('button', { name: 'Read as…' }).click();
     await page.getByRole('menu').getByText('Show without custom format').click();
     await waitForEditorText(page, '/vault', 'ubfg=bargjb');
     await getValueEditor(page, '/vault').press('ControlOrMeta+z');
-    expect(await readEditorText(page, '/vault')).toBe('ubfg=bargjb');
+    expect(await readEditorText(page, '/vault')).toBe('ubfg=bargjb\ncbeg=1');
     expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('host=');
 
     await navigateToNode(page, '/broken');

@@ -1,10 +1,13 @@
 /** Tests the editor's marks on the lines that another client has changed, and the labels of favourites. */
 
 import type { Locator, Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { pickFreePorts } from '../support/ports.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
+import { parsePrintedUrl, spawnCli } from './cli-process.ts';
 import { findAxeViolations } from './support/accessibility.ts';
-import { captureScreenshotVariants } from './support/browser.ts';
+import { captureScreenshotVariants, openAppPage } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import * as ui from './support/workbench.ts';
 
@@ -95,8 +98,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unread ch
   test('plain text is compared by line, and its old line is shown as it was', async () => {
     const old = '**Read** <b>this</b> [first](http://localhost/) &amp; `then` www.example.com';
     const { page } = await openValue('/notes', `Notes\n${old}\nThe end\n`, 'Notes');
+    // The editor shows both writes before it learns that the first one is unread.
+    await suite.other.set('/notes', 'Notes\nNot yet\nThe end\n');
     await suite.other.set('/notes', 'Notes\nNothing to read\nThe end\n');
-    await expectChange(page, '1 line changed at TIME', [`Line 2: was ${old}, TIME`]);
+    await expectChange(page, '1 line changed in 2 writes, the last at TIME', [`Line 2: was ${old}, by TIME`]);
 
     const hover = await hoverOverLineNumber(page, 2);
     expect(await hover.innerText()).toContain(old);
@@ -153,6 +158,35 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unread ch
     await api.call('settings.set', { markUnreadChanges: false });
     await expectNoChange(page);
     await api.call('settings.set', { markUnreadChanges: true });
+  });
+
+  test('a viewer gets the marks without the link to History', async () => {
+    await suite.other.create('/shared.properties', PROPERTIES);
+    const [port] = await pickFreePorts(1);
+    const token = 'viewer-token-of-the-unread-lines-test';
+    const cli = spawnCli(
+      createTemporaryDirectory(),
+      ['serve', '--port', String(port), '--connections-from-env', '--share', 'prod'],
+      {
+        ZOOSCOPE_VIEWER_TOKEN: token,
+        CONNECTION_PROD_NAME: 'prod',
+        CONNECTION_PROD_CONN: suite.server.connectString,
+        ZOOSCOPE_KEYCHAIN: 'no',
+      },
+    );
+    onTestFinished(async () => {
+      cli.child.kill();
+      await cli.ended;
+    });
+    await vi.waitFor(() => expect(parsePrintedUrl(cli.out()), cli.err()).toBeDefined(), 60_000);
+    const viewer = await openAppPage(`http://127.0.0.1:${port}/?token=${token}`);
+    onTestFinished(() => viewer.close());
+
+    await ui.navigateToNode(viewer.page, '/shared.properties');
+    await ui.waitForEditorText(viewer.page, '/shared.properties', 'pool.max=20');
+    await suite.other.set('/shared.properties', PROPERTIES.replace('20', '80'));
+    await expectChange(viewer.page, '1 setting changed at TIME', ['Line 2: was 20, TIME']);
+    expect(await getBar(viewer.page).getByRole('button').allInnerTexts()).toEqual(['Dismiss']);
   });
 
   test('Go to path finds a favourite by its label, until the label is removed', async () => {

@@ -29,12 +29,7 @@ export class ValueCache {
   /** The least recently stored value comes first. Opening a znode stores its value again. */
   readonly #entries = new Map<string, { readonly connectionId: string; readonly value: CachedValue }>();
   readonly #pendingReads = new Set<string>();
-  readonly #limits: { readonly values: number; readonly bytes: number };
   #bytes = 0;
-
-  constructor(limits = { values: MAX_CACHED_VALUES, bytes: MAX_CACHED_BYTES }) {
-    this.#limits = limits;
-  }
 
   readonly get = (connectionId: string, path: string): CachedValue | null =>
     this.#entries.get(toKey(connectionId, path))?.value ?? null;
@@ -47,7 +42,7 @@ export class ValueCache {
     this.#entries.set(toKey(connectionId, path), { connectionId, value });
     this.#bytes += data?.length ?? 0;
     for (const oldest of this.#entries.values()) {
-      if (this.#entries.size <= this.#limits.values && this.#bytes <= this.#limits.bytes) break;
+      if (this.#entries.size <= MAX_CACHED_VALUES && this.#bytes <= MAX_CACHED_BYTES) break;
       this.delete(oldest.connectionId, oldest.value.path);
     }
   };

@@ -15,7 +15,6 @@ import { toStoredData } from '#app/znodes/view/stores/node-writing.ts';
 import { dropUnchangedDraft, isSameNodeData } from '#app/znodes/view/stores/node-doc.ts';
 import { useNodeStore } from '#app/znodes/view/stores/node.ts';
 import { createNotSentError, useSavesStore, type SaveContext } from '#app/znodes/view/stores/saves.ts';
-import { useUnreadStore } from '#app/znodes/view/stores/unread.ts';
 import { descendantEditorProviders, type ValueEdit, type ValueEditor, type WrittenValues } from './value-edits.ts';
 
 function createDataEditor({ connectionId, path }: TabRef): ValueEditor {
@@ -46,7 +45,6 @@ function createDataEditor({ connectionId, path }: TabRef): ValueEditor {
           const base = doc.base && { ...doc.base, ...written };
           return { ...doc, base, theirs: null, isMoved: true, isProvisional: true };
         });
-        useUnreadStore().dismiss(connectionId, path);
       });
     },
     settle() {

@@ -13,6 +13,7 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import type { TextDecorations } from '#app/values/view/editor/model-text.ts';
 import { focusEditor } from '#app/workbench/view/editor-focus.ts';
+import type { NodeReadResult } from '#app/znodes/contract/nodes.ts';
 import { compareStamps, toStamp, type UnreadChange } from '#app/znodes/core/unread-changes.ts';
 import { isSameNodeData } from '#app/znodes/view/stores/node.ts';
 import { useUnreadStore } from '#app/znodes/view/stores/unread.ts';
@@ -30,16 +31,25 @@ const { shortTime } = useFormat();
 const app = useAppStore();
 const unread = useUnreadStore();
 
-/** It is undefined if the editor's value is unconfirmed, or older than a change that the user has dismissed. */
-const stat = computed(() => {
+/** The value that the line describes. It is null if the editor's value is unconfirmed, or older than the seen one. */
+const described = computed<NodeReadResult | null>((previous = null) => {
   const { base, gone, isProvisional } = tab.doc;
-  if (base === null || gone || isProvisional) return undefined;
+  if (base === null || gone || isProvisional) return null;
+
   const { mzxid } = base.stat;
-  return mzxid === change.current?.mzxid || mzxid >= (change.seen?.mzxid ?? 0n) ? base.stat : undefined;
+  const currentZxid = change.current?.mzxid ?? 0n;
+  // The author of a newer value is not known yet, and may be the user.
+  if (mzxid > currentZxid) return previous;
+  return mzxid === currentZxid || mzxid >= (change.seen?.mzxid ?? 0n) ? base : null;
 });
+const stat = computed(() => described.value?.stat);
 const kind = computed(() => (stat.value ? compareStamps(change.seen, toStamp(stat.value)) : null));
 const hasOldValue = computed(() => kind.value === 'changed' || kind.value === 'recreated');
-const { result, isPending } = useLineMarks(tab, () => (hasOldValue.value && !change.changesOften ? change.seen : null));
+const { result, isPending } = useLineMarks(
+  tab,
+  () => (hasOldValue.value && !change.changesOften ? change.seen : null),
+  () => described.value,
+);
 
 const time = computed(() => {
   const mtimeMs = Number(stat.value?.mtime);
@@ -102,7 +112,7 @@ function dismiss(): void {
       <Button v-if="!isViewer()" size="small" variant="ghost" @click="showInHistory">
         {{ t('lineMarks.showInHistory') }}
       </Button>
-      <Button size="small" variant="ghost" @click="dismiss">{{ t('common.dismiss') }}</Button>
+      <Button size="small" variant="ghost" @click="dismiss">{{ t('lineMarks.dismiss') }}</Button>
     </template>
   </NoticeBar>
 </template>

@@ -7,6 +7,7 @@ import { getLayerNames } from '#app/values/view/layered-value.ts';
 import type { LineMarks } from '#app/values/view/line-marks/find-line-marks.ts';
 import { markInWorker } from '#app/values/view/line-marks/mark-in-worker.ts';
 import type { MarkRequest } from '#app/values/view/line-marks/mark-value.ts';
+import type { NodeReadResult } from '#app/znodes/contract/nodes.ts';
 import type { ZnodeStamp } from '#app/znodes/core/unread-changes.ts';
 import { useSeenValuesStore } from '#app/znodes/view/stores/seen-values.ts';
 import type { DataTabModel } from '../use-data-tab-model.ts';
@@ -24,21 +25,21 @@ function getLayout({ layout, view }: DataTabModel): MarkRequest['layout'] {
 }
 
 /** @param getSeen Returns the state to compare with, or null if no lines are to be marked. */
-export function useLineMarks(tab: ZnodeTab, getSeen: () => ZnodeStamp | null) {
+export function useLineMarks(tab: ZnodeTab, getSeen: () => ZnodeStamp | null, getNew: () => NodeReadResult | null) {
   const { connectionId, path } = tab;
   const seenValues = useSeenValuesStore();
 
   const request = computed((): MarkRequest | null => {
     const seen = getSeen();
-    const { base, format } = tab.doc;
+    const next = getNew();
     // The old value could only be compared by running the format's command.
-    const old = seen === null || format !== undefined ? null : seenValues.find(connectionId, path, seen);
-    if (old === null || base === null) return null;
+    const old = seen === null || tab.doc.format !== undefined ? null : seenValues.find(connectionId, path, seen);
+    if (old === null || next === null) return null;
 
     const { layers, editorProps } = tab.data;
     return {
       path,
-      values: [old.data, base.data],
+      values: [old.data, next.data],
       layers: getLayerNames(layers.opened.value),
       layout: getLayout(tab.data),
       isSecret: isSecretZnode(connectionId, path),

@@ -88,7 +88,7 @@ export function alignLines({ before, after }: ChangedLines, [oldCount, newCount]
     const hunk: Hunk = { before: [], after: [], start: right };
     while (before.has(left)) hunk.before.push(left++);
     while (after.has(right)) hunk.after.push(right++);
-    for (const line of hunk.before) places[line] = hunk.start;
+    for (const [at, line] of hunk.before.entries()) places[line] = Math.min(hunk.start + at, right);
 
     if (hunk.before.length + hunk.after.length > 0) hunks.push(hunk);
     else places[left++] = right++;

@@ -23,7 +23,6 @@ import type { CreateZnodeCallResult } from '#app/jobs/view/stores/node-jobs.ts';
 import type { TabRef } from '#app/workbench/view/editor-groups.ts';
 import { toEditRef, type SaveResult } from '../../core/save-state.ts';
 import { offerToRestoreEdit, useSavesStore, type SaveContext, type SaveRequest } from './saves.ts';
-import { useUnreadStore } from './unread.ts';
 
 type OpenZnodeRegistry = EditorStates<NodeEditorState, NodeReadResult>;
 
@@ -188,8 +187,6 @@ function save(
       const outcome = await callWrite('node.write', params, { znodes: [path] }, { signal });
       flushPendingEdits();
       state.value = applyNodeWriteOutcome(state.value, data, outcome, saves.hasNextSave(edit));
-      // The user has built on the other client's change, whose marks would now include the user's own lines.
-      if (outcome.kind === 'written') useUnreadStore().dismiss(connectionId, path);
       return { status: outcome.kind === 'written' ? 'saved' : 'conflict' };
     });
   }

@@ -8,54 +8,84 @@ import { shallowRef, watch } from 'vue';
 import { onConnectionClosed } from '#app/connections/view/stores/connection-state.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
-import type { CachedValue } from '#app/subscriptions/contract/subscriptions.ts';
-import { ValueCache } from '#app/subscriptions/view/value-cache.ts';
+import { toTabKey, type TabRef } from '#app/workbench/view/editor-groups.ts';
+import type { NodeReadResult } from '../../contract/nodes.ts';
 import type { ZnodeStamp } from '../../core/unread-changes.ts';
 import { useUnreadStore } from './unread.ts';
 
+/** The limits apply to all connections together. */
+export const MAX_SEEN_ZNODES = 500;
+export const MAX_SEEN_BYTES = 16 * 1_024 * 1_024;
+const MAX_VALUE_BYTES = 1_024 * 1_024;
+/** The editor can show several new values before the first of them is known to be unread. */
+export const MAX_RECENT_VALUES = 10;
+
 type DataWrite = Pick<ZnodeStamp, 'czxid' | 'mzxid'>;
+type SeenValue = DataWrite & Pick<NodeReadResult, 'data'>;
 
-/** The limits apply to the latest values, and again to the earlier ones. */
-export const SEEN_VALUE_LIMITS = { values: 500, bytes: 8 * 1_024 * 1_024 };
+interface SeenZnode extends TabRef {
+  /** The newest is last. */
+  readonly values: readonly SeenValue[];
+}
 
-const isFromWrite = (value: CachedValue | null, write: DataWrite | null | undefined): boolean =>
-  value !== null && value.stat.mzxid === write?.mzxid && value.stat.czxid === write.czxid;
+const isSameWrite = (a: DataWrite, b: DataWrite | null | undefined): boolean =>
+  a.mzxid === b?.mzxid && a.czxid === b.czxid;
+const countBytes = (znode: SeenZnode | undefined): number =>
+  znode?.values.reduce((sum, { data }) => sum + (data?.length ?? 0), 0) ?? 0;
 
 export const useSeenValuesStore = defineStore('seenValues', () => {
   const app = useAppStore();
   const unread = useUnreadStore();
-  const latest = new ValueCache(SEEN_VALUE_LIMITS);
-  /** The editor can show a new value before that is known to be unread, so the value that it replaces is always kept. */
-  const earlier = new ValueCache(SEEN_VALUE_LIMITS);
-  /** The caches are not reactive, so this tells the views that a value may be gone. */
+  /** The znode that was shown longest ago comes first. */
+  const znodes = new Map<string, SeenZnode>();
+  let bytes = 0;
+  /** The map is not reactive, so this tells the views that a value may be gone. */
   const drops = shallowRef<number>(0);
 
-  function add(connectionId: string, value: CachedValue): void {
-    if (!unread.isEnabled) return;
-    const { path, stat } = value;
-    const replaced = latest.get(connectionId, path);
-    const holdsSeen = isFromWrite(earlier.get(connectionId, path), unread.get(connectionId, path)?.seen);
+  const listValues = (tab: TabRef): readonly SeenValue[] => znodes.get(toTabKey(tab))?.values ?? [];
 
-    if (replaced !== null && !isFromWrite(replaced, stat) && !holdsSeen) earlier.set(connectionId, replaced);
-    latest.set(connectionId, value);
+  function remove(tab: TabRef): void {
+    bytes -= countBytes(znodes.get(toTabKey(tab)));
+    znodes.delete(toTabKey(tab));
+  }
+
+  function store(znode: SeenZnode): void {
+    remove(znode);
+    znodes.set(toTabKey(znode), znode);
+    bytes += countBytes(znode);
+
+    for (const oldest of znodes.values()) {
+      if (znodes.size <= MAX_SEEN_ZNODES && bytes <= MAX_SEEN_BYTES) break;
+      remove(oldest);
+    }
+  }
+
+  function add(connectionId: string, { path, data, stat: { czxid, mzxid } }: NodeReadResult): void {
+    if (!unread.isEnabled || (data?.length ?? 0) > MAX_VALUE_BYTES) return;
+    const known = listValues({ connectionId, path });
+    const isNew = !known.some((value) => isSameWrite(value, { czxid, mzxid }));
+    // The data can be a view of a much larger message, which must not stay in memory.
+    const all = isNew ? [...known, { czxid, mzxid, data: data && new Uint8Array(data) }] : known;
+
+    const seen = unread.get(connectionId, path)?.seen;
+    const values = all.filter((value, at) => at >= all.length - MAX_RECENT_VALUES || isSameWrite(value, seen));
+    store({ connectionId, path, values });
   }
 
   /** Returns null if this window has not shown that value, or no longer has it. */
-  function find(connectionId: string, path: string, write: DataWrite): CachedValue | null {
+  function find(connectionId: string, path: string, write: DataWrite): SeenValue | null {
     void drops.value;
-    const values = [earlier, latest].map((cache) => cache.get(connectionId, path));
-    return values.find((value) => isFromWrite(value, write)) ?? null;
+    return listValues({ connectionId, path }).find((value) => isSameWrite(value, write)) ?? null;
   }
 
-  function dropWhere(isDropped: (connectionId: string, path: string) => boolean): void {
-    latest.deleteWhere(isDropped);
-    earlier.deleteWhere(isDropped);
+  function dropWhere(isDropped: (tab: TabRef) => boolean): void {
+    for (const znode of znodes.values()) if (isDropped(znode)) remove(znode);
     drops.value++;
   }
 
   const drop = (connectionId: string, path: string): void =>
-    dropWhere((id, other) => id === connectionId && other === path);
-  const dropConnection = (connectionId: string): void => dropWhere((id) => id === connectionId);
+    dropWhere((tab) => tab.connectionId === connectionId && tab.path === path);
+  const dropConnection = (connectionId: string): void => dropWhere((tab) => tab.connectionId === connectionId);
 
   onConnectionClosed(dropConnection);
   getBackend().on('subscriptions.invalidated', (event) => event.isNewIdentity && dropConnection(event.connectionId));

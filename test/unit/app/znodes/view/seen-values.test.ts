@@ -8,7 +8,12 @@ import { useAppStore } from '#app/shared/view/stores/app.ts';
 import type { NodeReadResult } from '#app/znodes/contract/nodes.ts';
 import { toStamp } from '#app/znodes/core/unread-changes.ts';
 import { applyNodeReadFailure, createNodeEditorState } from '#app/znodes/view/stores/node-doc.ts';
-import { SEEN_VALUE_LIMITS, useSeenValuesStore } from '#app/znodes/view/stores/seen-values.ts';
+import {
+  MAX_RECENT_VALUES,
+  MAX_SEEN_BYTES,
+  MAX_SEEN_ZNODES,
+  useSeenValuesStore,
+} from '#app/znodes/view/stores/seen-values.ts';
 import { useUnreadStore } from '#app/znodes/view/stores/unread.ts';
 import { createServiceHarness, type ServiceHarness } from '../../shared/service/service-harness.ts';
 import { openHarnessWindow } from '../../shared/view/harness-window.ts';
@@ -44,21 +49,27 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-test('the value that the user last saw outlasts further changes, until a later one has been seen', () => {
-  // The first change is shown before it is known to be unread.
-  [0, 1, 1].map(toVersion).forEach(show);
-  markAsUnreadSince(first);
-  [2, 3].map(toVersion).forEach(show);
-  expect([0, 1, 2, 3].map(toVersion).map(isKept)).toEqual([true, false, false, true]);
+test('the value that the user last saw outlasts any number of changes, until a later one has been seen', () => {
+  const showVersions = (from: number, count: number): void =>
+    Array.from({ length: count }, (_, at) => toVersion(from + at)).forEach(show);
 
-  markAsUnreadSince(toVersion(3));
-  [4, 5].map(toVersion).forEach(show);
-  expect([0, 3].map(toVersion).map(isKept)).toEqual([false, true]);
+  // The first changes are shown before they are known to be unread.
+  showVersions(0, MAX_RECENT_VALUES);
+  markAsUnreadSince(first);
+  showVersions(100, MAX_RECENT_VALUES);
+  expect([0, 1, 100].map(toVersion).map(isKept)).toEqual([true, false, true]);
+
+  markAsUnreadSince(toVersion(100));
+  showVersions(200, MAX_RECENT_VALUES);
+  expect([0, 100].map(toVersion).map(isKept)).toEqual([false, true]);
 });
 
-test('the oldest values are dropped at the limit in bytes', () => {
-  const data = new Uint8Array(SEEN_VALUE_LIMITS.bytes / 8);
-  const values = Array.from({ length: 9 }, (_, at) => ({ ...first, path: `/${at}`, data }));
+test.each([
+  ['bytes', 16, MAX_SEEN_BYTES / 16],
+  ['znodes', MAX_SEEN_ZNODES, 1],
+])('the znode that was shown longest ago is dropped at the limit of %s', (_limit, count, size) => {
+  const data = new Uint8Array(size);
+  const values = Array.from({ length: count + 1 }, (_, at) => ({ ...first, path: `/${at}`, data }));
   values.forEach(show);
   expect(values.filter((value) => !isKept(value)).map(({ path }) => path)).toEqual(['/0']);
 });

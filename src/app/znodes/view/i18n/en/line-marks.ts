@@ -16,6 +16,7 @@ export const lineMarksMessages = {
   lastAt: 'in {n} writes, the last at {time}',
   by: 'by {time}',
   showInHistory: 'Show in History',
+  dismiss: 'Dismiss',
   was: 'was {old}, {time}',
   empty: '(empty)',
   added: 'added, {time}',

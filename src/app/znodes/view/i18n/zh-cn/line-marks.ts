@@ -19,6 +19,7 @@ export const lineMarksMessages: TranslationOf<typeof enLineMarks> = {
   lastAt: '共写入 {n} 次，最后一次在 {time}',
   by: '不晚于 {time}',
   showInHistory: '在历史中查看',
+  dismiss: '标为已读',
   was: '原为 {old}，{time}',
   empty: '（空）',
   added: '新增，{time}',
