@@ -69,6 +69,7 @@ export const commandMessages = {
   reportAccess: 'Who has access…',
   setAclBelow: 'Set ACL recursively…',
   toggleFavourite: 'Toggle favourite',
+  labelFavourite: 'Label favourite…',
   nodeHistory: 'History',
   themeSystem: 'Theme: system',
   themeLight: 'Theme: light',
