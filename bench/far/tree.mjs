@@ -18,6 +18,7 @@ const MAX_IN_FLIGHT_REQUESTS = 16_384;
 
 /** @typedef {readonly [type: number, body: Uint8Array]} RawRequest */
 /** @typedef {ReturnType<typeof describeTree>} Tree */
+/** @typedef {Pick<Tree, 'size' | 'paths' | 'getData'>} TreeContent */
 
 /** Describes a tree of three levels below its root, with the same fan-out on each. @param {number} size */
 export function describeTree(size) {
@@ -46,7 +47,7 @@ export const splitIntoChunks = (items, size) =>
 const packIntoMultis = (operations) =>
   splitIntoChunks(operations, MULTI_OPERATIONS).map((chunk) => [OpCode.multi, encodeMultiRequest(chunk)]);
 
-/** @param {Tree} tree @param {string} root */
+/** @param {TreeContent} tree @param {string} root */
 export const buildCreateRequests = (tree, root) =>
   packIntoMultis(tree.paths.map((path, n) => [OpCode.create, encodeCreateRequest(root + path, tree.getData(n))]));
 
@@ -87,7 +88,7 @@ export async function openTreeInspector(port) {
     count,
     /** @param {string} path @param {string} id */
     hasAclId: async (path, id) => (await session.request(OpCode.getACL, encodeString(path))).includes(id),
-    /** Deletes the tree, or the part that a job has left. @param {Tree} tree @param {string} root */
+    /** Deletes the tree, or the part that a job has left. @param {TreeContent} tree @param {string} root */
     async remove(tree, root) {
       const size = await count(root);
       if (size === 0) return;

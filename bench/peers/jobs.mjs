@@ -6,9 +6,11 @@ import { checkCount, createFileName } from '../far/setup.mjs';
 import { buildCreateRequests, describeTree, sendPipelined } from '../far/tree.mjs';
 import { describeLiveSide, runReadJob } from '../far/window-jobs.mjs';
 import { HUGE_YAML, LARGE_YAML, SMALL_YAML } from '../growth/inputs.mjs';
+import { describeShapes } from './shapes.mjs';
 
 /** @typedef {import('./setup.mjs').Bench} Bench */
 /** @typedef {import('./setup.mjs').App} App */
+/** @typedef {import('../far/tree.mjs').TreeContent} TreeContent */
 /**
  * @typedef {object} Job
  * @property {string} name
@@ -116,39 +118,52 @@ function runZkCli({ runProgram, address }, ...args) {
   return runProgram([...java, '-server', address, ...args]);
 }
 
-/** @param {number} size @returns {Job[]} */
-function describeBulkChanges(size) {
-  const tree = describeTree(size);
+/** @param {Bench} bench @param {TreeContent} tree @param {string} root */
+async function recreateTree({ inspector, port }, tree, root) {
+  await inspector.remove(tree, root);
+  await sendPipelined(port, buildCreateRequests(tree, root));
+}
+
+/** @param {string} suffix @param {TreeContent} tree @returns {Job[]} */
+function describeRecursiveChanges(suffix, tree) {
+  const root = `/tree${suffix}`;
   /** @param {Bench} bench */
-  const prepare = async ({ inspector, port }) => {
-    await inspector.remove(tree, '/copy');
-    await inspector.remove(tree, '/tree');
-    await sendPipelined(port, buildCreateRequests(tree, '/tree'));
-  };
+  const prepare = (bench) => recreateTree(bench, tree, root);
 
   return [
     {
-      name: 'delete',
+      name: `delete${suffix}`,
       prepare,
-      zooscope: ({ address }, app) => app.runCommand(['delete', address, '/tree', '--recursive', '--yes', '-q']),
-      zkCli: (bench) => runZkCli(bench, 'deleteall', '/tree'),
-      check: async ({ inspector }) => checkCount('remaining znodes', await inspector.count('/tree'), 0),
+      zooscope: ({ address }, app) => app.runCommand(['delete', address, root, '--recursive', '--yes', '-q']),
+      zkCli: (bench) => runZkCli(bench, 'deleteall', root),
+      check: async ({ inspector }) => checkCount('remaining znodes', await inspector.count(root), 0),
     },
+    {
+      name: `set-acl${suffix}`,
+      prepare,
+      zooscope: ({ address }, app) => app.runCommand(['sh', address, '--yes', '-c', `setAcl -R ${root} ${ACL}`]),
+      zkCli: (bench) => runZkCli(bench, 'setAcl', '-R', root, ACL),
+      async check({ inspector }) {
+        if (!(await inspector.hasAclId(root + tree.paths.at(-1), ACL_ID))) throw new Error('An ACL was not changed.');
+      },
+    },
+  ];
+}
+
+/** @param {number} size @returns {Job[]} */
+function describeBulkChanges(size) {
+  const tree = describeTree(size);
+  return [
+    ...describeRecursiveChanges('', tree),
+    ...Object.entries(describeShapes(size)).flatMap(([name, shape]) => describeRecursiveChanges(`-${name}`, shape)),
     {
       name: 'copy',
-      prepare,
+      async prepare(bench) {
+        await bench.inspector.remove(tree, '/copy');
+        await recreateTree(bench, tree, '/tree');
+      },
       zooscope: ({ address }, app) => app.runCommand(['copy', address, '/tree', address, '/copy', '-q']),
       check: async ({ inspector }) => checkCount('copies', await inspector.count('/copy'), size),
-    },
-    {
-      name: 'set-acl',
-      prepare,
-      zooscope: ({ address }, app) => app.runCommand(['sh', address, '--yes', '-c', `setAcl -R /tree ${ACL}`]),
-      zkCli: (bench) => runZkCli(bench, 'setAcl', '-R', '/tree', ACL),
-      async check({ inspector }) {
-        if (!(await inspector.hasAclId(`/tree${tree.paths.at(-1)}`, ACL_ID)))
-          throw new Error('An ACL was not changed.');
-      },
     },
   ];
 }
