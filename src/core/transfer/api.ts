@@ -28,6 +28,7 @@ import type { UnknownWrites } from './unknown-writes.ts';
 import type { KeyedMessage } from '../base/keyed-message.ts';
 import type { ValueDetails } from '../model/value-details.ts';
 import type { IgnoredFieldsKeeper, SettingsCopier, ValueComparer } from './values/ports.ts';
+import type { PreviewedAcls } from './walk/previewed-acls.ts';
 
 export { CONFLICT_POLICIES, type ConflictPolicy } from './options.ts';
 export type { UndoBeforeImageStore, ZnodeBeforeImage } from './before-image-store.ts';
@@ -231,6 +232,8 @@ export type JobSpec =
       readonly onlyIfAcl?: readonly (readonly Acl[])[] | undefined;
       /** Absolute paths that are left unchanged, each with its descendants. */
       readonly excludePaths?: readonly string[] | undefined;
+      /** Pass the same object to a dry run and to its real job. */
+      readonly previewed?: PreviewedAcls | undefined;
     }
   | {
       readonly kind: 'compare';

@@ -23,6 +23,7 @@ import type { TransferJobRun } from '../run.ts';
 import type { ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { toOneSidedEntryPairs } from '../walk/pairs.ts';
+import { collectPreviewedAcls, findRecentlyPreviewed } from '../walk/previewed-acls.ts';
 import { executeWritePlan, type ExecuteWritePlanOptions } from '../write/execute-plan.ts';
 import { ignoreZnode, type WriteRule } from '../write/step.ts';
 import { createAclChangeStrategy, createDeleteStrategy } from '../write/strategy.ts';
@@ -126,10 +127,22 @@ export async function runSetAclJob(
     findExcludedAncestors(excluded, toAbsolutePath(spec.at.path, step.path)).length > 0 ? ignoreZnode(step) : step;
 
   throwIfSystemPath(await run.prepare(spec.at), spec.at.path);
-  const options = { data: false, acl: true, ephemerals: true, needsRoot: !run.resumed };
-  const { source, nodesTotal } = await openSubtreeForReading(run, spec.at, options);
+  const { batches, nodesTotal } = await readAcls(run, spec, checkpoint?.at ?? null);
   const writes = { target: spec.at, strategy, rules: [ignoreExcluded], from: checkpoint };
-  await applyToSubtree(run, writes, source.read(checkpoint?.at ?? null), nodesTotal);
+  await applyToSubtree(run, writes, batches, nodesTotal);
+}
+
+async function readAcls(run: TransferJobRun, spec: SetAclSpec, after: string | null) {
+  const { clock } = run.deps;
+  // Without multiRead, a known znode would still need its own request, and that would transfer its value.
+  const previewed = run.endpoint(spec.at).multiRead ? spec.previewed : undefined;
+  const options = { data: false, acl: true, ephemerals: true, needsRoot: !run.resumed };
+  const knownZnodes = previewed && findRecentlyPreviewed(previewed, clock);
+  const { source, nodesTotal, syncedZxid } = await openSubtreeForReading(run, spec.at, { ...options, knownZnodes });
+
+  const batches = source.read(after);
+  const isPreview = run.options.dryRun && previewed !== undefined && syncedZxid !== undefined;
+  return { batches: isPreview ? collectPreviewedAcls(previewed, batches, syncedZxid, clock) : batches, nodesTotal };
 }
 
 async function applyToSubtree(

@@ -31,13 +31,18 @@ interface Range {
 
 export class KnownZnodes {
   readonly #zxid: bigint;
+  readonly #maxDataBytes: number;
   #ranges: Range[] = [];
   #lastPath = '';
   #isClosed = false;
 
-  /** @param zxid A zxid from before the first walk, which has therefore seen every znode that is not newer. */
-  constructor(zxid: bigint) {
+  /**
+   * @param zxid A zxid from before the first walk, which has therefore seen every znode that is not newer.
+   * @param maxDataBytes A znode with a larger value stays unknown.
+   */
+  constructor(zxid: bigint, maxDataBytes = MAX_SMALL_DATA_BYTES) {
     this.#zxid = zxid;
+    this.#maxDataBytes = maxDataBytes;
   }
 
   /** Takes the next entry of the first walk. */
@@ -45,7 +50,7 @@ export class KnownZnodes {
     if (this.#isClosed) return;
     this.#lastPath = entry.path;
 
-    const next = toKnownMetadata(entry);
+    const next = toKnownMetadata(entry, this.#maxDataBytes);
     const current = this.#ranges.at(-1)?.known ?? null;
     if (current !== null && next !== null && hasSameAcl(current, next)) {
       if (next.largest.dataLength > current.largest.dataLength) current.largest = next.largest;
@@ -87,10 +92,10 @@ export class KnownZnodes {
   }
 }
 
-function toKnownMetadata(entry: ZnodeRecordOrSkippedEntry): KnownMetadata | null {
+function toKnownMetadata(entry: ZnodeRecordOrSkippedEntry, maxDataBytes: number): KnownMetadata | null {
   if (isSkippedEntry(entry)) return null;
   const { acl, aclMasked, stat } = entry;
-  if (acl === null || stat === null || stat.dataLength > MAX_SMALL_DATA_BYTES) return null;
+  if (acl === null || stat === null || stat.dataLength > maxDataBytes) return null;
   return { acl, masked: aclMasked, largest: stat };
 }
 

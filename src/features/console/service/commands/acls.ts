@@ -128,7 +128,8 @@ async function setAcl(call: CommandInvocation): Promise<void> {
 
   if (args.isEnabled('-R', 'recursive')) {
     if (version !== undefined && version !== -1) throw createUsageError('oneOf', { flags: '-R, -v' });
-    await runConfirmedJob(call, { work: { kind: 'setAcl', at: subtree, acl, mode: 'replace' } });
+    const work = { kind: 'setAcl', at: subtree, acl, mode: 'replace', previewed: { walk: null } } as const;
+    await runConfirmedJob(call, { work });
     if (args.isEnabled('-s')) call.printStat((await client.getACL(path, call.readOptions)).stat);
     return;
   }
