@@ -154,11 +154,13 @@ export class ReadPolicy {
 
   /** Returns the error for a read that could cost another server. Not even a click is exempt. */
   checkLoss(read: PolicyRead): ReadWithheldError | null {
+    if (!read.size.isLarge) return null;
+
     const findRefusal = (): ReadRefusal | null => {
       const found = this.backoff.findRefusal(read);
       return found && { ...found, reason: this.describe(found.reason) };
     };
-    const refusal = read.size.isLarge ? findRefusal() : null;
+    const refusal = findRefusal();
     return refusal && new ServerAtRiskError(read.size.reservedBytes, refusal, findRefusal);
   }
 

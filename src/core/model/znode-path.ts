@@ -6,8 +6,11 @@ import { syntaxMessages } from '../messages/syntax.ts';
 /** The znode that holds the ensemble's configuration (ZooDefs.CONFIG_NODE). */
 export const CONFIG_NODE_PATH = '/zookeeper/config';
 
-const SLASH = 0x2f;
-const DOT = 0x2e;
+/**
+ * Matches a character other than printable ASCII, or a name that is empty or starts with a dot, as in `/a/.b`. Nearly
+ * all valid paths have neither, and need no further check.
+ */
+const UNUSUAL_PATH_PART = /[^ -~]|\/[./]/;
 
 /** Describes why a path is invalid, in a form that can be translated. */
 export type PathViolation =
@@ -22,7 +25,7 @@ export function findPathViolation(path: string): PathViolation | null {
   if (path[0] !== '/') return { kind: 'noSlash' };
   if (path === '/') return null;
   if (path.endsWith('/')) return { kind: 'slashAtEnd' };
-  if (isSimpleAsciiPath(path)) return null;
+  if (!UNUSUAL_PATH_PART.test(path)) return null;
   for (const part of path.slice(1).split('/')) {
     if (part === '') return { kind: 'emptyName' };
     if (part === '.' || part === '..') return { kind: 'dots', name: part };
@@ -33,21 +36,6 @@ export function findPathViolation(path: string): PathViolation | null {
       return { kind: 'character', unit: `U+${unit.toString(16).toUpperCase().padStart(4, '0')}`, at: i };
   }
   return null;
-}
-
-/**
- * A fast check that accepts nearly all valid paths. Returns true if the path contains only printable ASCII, and no
- * segment is empty or starts with a dot.
- */
-function isSimpleAsciiPath(path: string): boolean {
-  let previous = 0;
-  for (let i = 0; i < path.length; i++) {
-    const unit = path.charCodeAt(i);
-    if (unit < 0x20 || unit > 0x7e) return false;
-    if (previous === SLASH && (unit === SLASH || unit === DOT)) return false;
-    previous = unit;
-  }
-  return true;
 }
 
 /** Explains in English why a path is invalid. Returns null if the path is valid. */
@@ -119,7 +107,7 @@ export function listPathsFromRoot(path: string): string[] {
 
 /** Whether `path` is `ancestor` or one of its descendants. */
 export function isInSubtree(path: string, ancestor: string): boolean {
-  return ancestor === '/' || path === ancestor || path.startsWith(`${ancestor}/`);
+  return ancestor === '/' || path === ancestor || (path[ancestor.length] === '/' && path.startsWith(ancestor));
 }
 
 /**

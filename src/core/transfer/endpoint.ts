@@ -247,7 +247,8 @@ export class TransferEnsembleConnection {
       this.#onReadOnlyServer?.();
       this.#onReadOnlyServer = undefined;
     }
-    return request(client);
+    // Returning the promise without `await` would cost another promise and a microtask.
+    return await request(client);
   }
 
   /**

@@ -10,11 +10,20 @@ export function hashNodeData(tools: TransferPlatformUtils, data: Uint8Array | nu
   return sha256Hex(tools, data ?? new Uint8Array(0));
 }
 
+/** A job often writes one ACL to all its znodes. */
+const aclHashes = new WeakMap<readonly Acl[], string>();
+
 /**
  * Returns the hash of an ACL. An ACL with `auth` entries is returned as plain text instead. The server replaces `auth`
  * entries with the session's identities, so a hash would never match, and undo must compare the entries one by one.
  */
 export function hashAcl(tools: TransferPlatformUtils, acl: readonly Acl[]): string {
+  const hash = aclHashes.get(acl) ?? computeAclHash(tools, acl);
+  aclHashes.set(acl, hash);
+  return hash;
+}
+
+function computeAclHash(tools: TransferPlatformUtils, acl: readonly Acl[]): string {
   const text = JSON.stringify(dedupeAclEntries(acl).map(({ perms, id }) => [perms, id.scheme, id.id]));
   return acl.some(({ id }) => id.scheme === 'auth') ? `auth:${text}` : sha256Hex(tools, encodeUtf8(text));
 }

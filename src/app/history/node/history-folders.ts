@@ -15,11 +15,13 @@ export const COMMAND_HISTORY_FOLDER = join('console', 'history');
 export const JOB_UNDO_HISTORY_FOLDER = join('undo', 'history');
 const COMMAND_STORES = [COMMAND_HISTORY_FOLDER, JOB_UNDO_HISTORY_FOLDER];
 
-/** It loads zlib on first use, which a small edit never needs. */
+/** A small edit never needs zlib. The bundle's `import()` would copy all its exports in every call. */
+const loadZlib = () => process.getBuiltinModule('node:zlib');
+
 export const gzipCompressor: TextCompressor = {
-  compress: async (text) => (await promisify((await import('node:zlib')).gzip)(text)).toString('base64'),
+  compress: async (text) => (await promisify(loadZlib().gzip)(text)).toString('base64'),
   async decompress(line) {
-    const { gunzip } = await import('node:zlib');
+    const { gunzip } = loadZlib();
     return (await promisify(gunzip)(Buffer.from(line, 'base64')).catch(() => null))?.toString() ?? null;
   },
 };

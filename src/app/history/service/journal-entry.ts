@@ -66,7 +66,7 @@ export function dropChecksum(line: string): string {
 
 /** Formats an entry as one line, without a line ending. */
 export function formatJournalEntry(image: JournalEntry): string {
-  const { stat, data, ttlMs, ...rest } = image;
+  const { stat, data, ttlMs } = image;
   const plain = {
     ...stat,
     czxid: stat.czxid.toString(),
@@ -77,9 +77,9 @@ export function formatJournalEntry(image: JournalEntry): string {
     pzxid: stat.pzxid.toString(),
   };
   const fields = JSON.stringify({
-    ...rest,
-    acl: rest.acl?.map(dropAuthId) ?? null,
-    after: dropListedAuthIds(rest.after),
+    ...image,
+    acl: image.acl?.map(dropAuthId) ?? null,
+    after: dropListedAuthIds(image.after),
     data: data === null ? null : data.toBase64(),
     ttlMs: ttlMs === null ? null : ttlMs.toString(),
     stat: plain,

@@ -2,7 +2,7 @@
 
 import { toCanonicalAclKey, applyAclChange, expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
-import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
+import { equalAcls, hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { asNodeRecord, isSkippedEntry, type SkippedNodeEntry } from '../source.ts';
 import type { LargeValueReader } from '../walk/node-reader.ts';
 import {
@@ -103,6 +103,12 @@ function decideUnreadableRemoval(
   return { ...createDecision('remove'), reason: left, message: removalMessage };
 }
 
+interface AclDecision {
+  readonly decision: NodeWriteDecision;
+  /** Null if the znode is skipped or fails. */
+  readonly wanted: readonly Acl[] | null;
+}
+
 /**
  * Creates the strategy that changes ACLs. A znode is skipped if the server masked the digest hashes in its ACL. Writing
  * such an ACL back would lock out the users whose hashes were masked.
@@ -114,15 +120,37 @@ export function createAclChangeStrategy(
   onlyIfAcl?: readonly (readonly Acl[])[],
 ): NodeWriteStrategy {
   const approved = onlyIfAcl === undefined ? null : new Set(onlyIfAcl.map(toCanonicalAclKey));
+
+  function decideChange(current: readonly Acl[]): AclDecision {
+    const fail = (reason: string, message: string) => ({
+      decision: { ...createDecision('fail'), reason, message },
+      wanted: null,
+    });
+
+    const wanted = applyAclChange(current, acl, mode);
+    if (wanted === null) return fail('InvalidAcl', 'the resulting ACL would be empty');
+
+    const currentKey = toCanonicalAclKey(current);
+    const stored = knowsAllLogins(session) ? expandAuthSchemeAclEntries(wanted, session) : wanted;
+    if (toCanonicalAclKey(stored) === currentKey) return { decision: createDecision('same'), wanted };
+
+    if (hasMaskedDigest(wanted))
+      return fail('aclMasked', 'the new ACL contains a masked digest (user:x). Enter the full hash instead');
+    if (approved?.has(currentKey) === false) {
+      const message = 'the current ACL of the znode was not included in the preview';
+      return { decision: createSkipDecision('aclChanged', message, false), wanted: null };
+    }
+    return { decision: { ...createDecision('change'), differences: ['acl'] }, wanted };
+  }
+
+  // Most znodes have the same ACL as the one before them.
+  let last: (AclDecision & { readonly current: readonly Acl[] }) | null = null;
   return {
     childrenFirst: true,
     data: false,
     acl: true,
     decide(znode) {
       const { target } = znode;
-      const fail = (reason: string, message: string) =>
-        toStep(znode, { ...createDecision('fail'), reason, message }, null);
-
       if (target === null || (isSkippedEntry(target) && target.left === 'vanished')) return ignoreZnode(znode);
       if (isSkippedEntry(target)) return skipZnode(znode, target.left, target.message, false);
       if (target.acl === null || target.aclMasked) {
@@ -130,19 +158,9 @@ export function createAclChangeStrategy(
         return skipZnode(znode, 'aclMasked', message, false);
       }
 
-      const wanted = applyAclChange(target.acl, acl, mode);
-      if (wanted === null) return fail('InvalidAcl', 'the resulting ACL would be empty');
-
-      const want = { ...target, acl: wanted };
-      const currentKey = toCanonicalAclKey(target.acl);
-      const stored = knowsAllLogins(session) ? expandAuthSchemeAclEntries(wanted, session) : wanted;
-      if (toCanonicalAclKey(stored) === currentKey) return toStep(znode, createDecision('same'), want);
-
-      if (hasMaskedDigest(wanted))
-        return fail('aclMasked', 'the new ACL contains a masked digest (user:x). Enter the full hash instead');
-      if (approved?.has(currentKey) === false)
-        return skipZnode(znode, 'aclChanged', 'the current ACL of the znode was not included in the preview', false);
-      return toStep(znode, { ...createDecision('change'), differences: ['acl'] }, want);
+      if (last === null || !equalAcls(last.current, target.acl))
+        last = { ...decideChange(target.acl), current: target.acl };
+      return toStep(znode, last.decision, last.wanted && { ...target, acl: last.wanted });
     },
   };
 }

@@ -48,7 +48,11 @@ export const StatRecord: JuteCodec<Stat> = {
  */
 export const IdRecord: JuteCodec<Id> = defineRecordCodec('Id', { scheme: ustringCodec, id: nullAsEmptyStringCodec });
 
-export const AclRecord: JuteCodec<Acl> = defineRecordCodec('ACL', { perms: intCodec, id: IdRecord });
+/** The reader is written by hand for speed, because a bulk job reads the ACL of every znode. */
+export const AclRecord: JuteCodec<Acl> = {
+  ...defineRecordCodec('ACL', { perms: intCodec, id: IdRecord }),
+  read: (r) => ({ perms: r.int(), id: { scheme: ustringCodec.read(r), id: nullAsEmptyStringCodec.read(r) } }),
+};
 
 /**
  * An ACL entry in a request. It treats nulls as Apache's server does (PrepRequestProcessor.fixupACL). A null scheme is

@@ -147,6 +147,9 @@ export function formatTransferItem(
   dryRun: boolean,
 ): string | null {
   const { action, differences, reason, message, dataLength, kind } = item;
+  const isWritten = !dryRun && task.verb !== 'diff' && action !== 'fail' && action !== 'leave';
+  if (isWritten && reason === null) return null;
+
   const name = escapeForDisplay(getResultPath(task, item));
   if (action === 'fail') return `failed   ${name}  ${formatReason(reason, message)}`;
   if (action === 'leave')
@@ -171,7 +174,7 @@ export function formatTransferItem(
     return `${label.padEnd(9)}  ${name}${suffix}`;
   }
   const label = ACTION_LABELS[action].padEnd(7);
-  if (!dryRun) return reason === null ? null : `${label}  ${name}  ${formatReason(reason, message)}`;
+  if (!dryRun) return `${label}  ${name}  ${formatReason(reason, message)}`;
   return `${label}  ${name}  ${formatByteSize(dataLength)}${suffix}`;
 }
 
