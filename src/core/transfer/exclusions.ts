@@ -81,8 +81,11 @@ export class JobExclusions {
     this.#spellers.push(listSpellings);
   }
 
-  readonly has: ExclusionMatcher = (relative) => {
-    if (relative === '') return false;
+  /** Every walk calls this for each znode, and most jobs exclude nothing. */
+  readonly has: ExclusionMatcher = (relative) =>
+    relative !== '' && (this.#patterns !== null || this.#matchers.length > 0) && this.#match(relative);
+
+  #match(relative: string): boolean {
     const spellings = this.#patterns === null ? [] : [relative, ...this.#spellers.flatMap((list) => list(relative))];
     const matchesAny = (matches: ExclusionMatcher | null) =>
       matches !== null && spellings.some((each) => matches(each));
@@ -92,7 +95,7 @@ export class JobExclusions {
       if (!isExcluded && matchesAny(state.nearlyMatches)) state.nearMiss ??= relative;
     }
     return isExcluded;
-  };
+  }
 
   /** Replaces each excluded subtree of a file with one skipped entry. A live walk does that itself, without reading. */
   async *mark(

@@ -45,8 +45,9 @@ export class DistantServer {
   queueLengths: number[] = [];
   /** The most reply bytes that the server had sent and the link had not yet delivered. */
   maxReplyBytes = 0;
-  /** The size of all requests that have crossed the link. */
+  /** The size and the number of all requests that have crossed the link. */
   requestBytes = 0;
+  requestCount = 0;
   /** Called after the server has handled requests that crossed the link. */
   onServed: () => void = () => undefined;
   readonly #disconnectors: (() => void)[] = [];
@@ -208,6 +209,7 @@ export class DistantServer {
       const unit = frame.length < 12 ? undefined : BYTES_PER_REQUEST.get(frame.readInt32BE(8));
       this.#credit -= Math.ceil(frame.length / (unit ?? Infinity)) || 1;
       this.requestBytes += frame.length;
+      this.requestCount++;
       if (connection.closed) continue;
       connection.frames.push(frame);
       connection.deliverNext();

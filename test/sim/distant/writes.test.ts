@@ -104,6 +104,16 @@ describe('the round trips for 4,045 znodes', () => {
     expect(reversal.roundTrips).toBeLessThanOrEqual(28);
   });
 
+  test('of setAcl -R in the console, which sends three requests for each znode', async () => {
+    const app = await DistantApp.start(PATHS);
+    const text = 'setAcl -R /t world:anyone:cdrwa,ip:10.0.0.1:r --yes';
+    const params = { connectionId: app.connectionId, consoleId: 'console', text, language: 'en' } as const;
+    const { roundTrips } = await app.measure(() => app.call('console.run', params));
+    expect(PATHS.filter((path) => app.server.getStat(path)?.aversion !== 1)).toEqual([]);
+    expect(app.server.requestCount / PATHS.length).toBeLessThanOrEqual(3.1);
+    expect(roundTrips).toBeLessThanOrEqual(44);
+  });
+
   test('of an access report, which adds the parent to the scan of a preview', async () => {
     const app = await DistantApp.start(PATHS);
     const report = await app.measure(() => app.call('acl.report', toTarget(app)));
