@@ -176,17 +176,13 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     void Promise.resolve().then(() => {
       this.#planScheduled = false;
       this.#newReplies = 0;
-      // Each plan scans the whole list, and a consumer that is woken makes its own.
-      if (this.#wake === null || !this.#canConsumerAdvance()) this.#plan();
-      if (!this.#canConsumerAdvance()) return;
+      this.#plan();
+      const { first } = this.#list;
+      // Wake the consumer only if it can make progress, because each wake-up scans the whole list again.
+      if (this.#failure === null && first?.isSlot === true && !first.isComplete) return;
       this.#wake?.();
       this.#wake = null;
     });
-  }
-
-  #canConsumerAdvance(): boolean {
-    const { first } = this.#list;
-    return this.#failure !== null || first?.isSlot !== true || first.isComplete;
   }
 
   /** Requests the unread parts of the queued znodes in order, within the read-ahead limits. */
