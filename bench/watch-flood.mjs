@@ -14,6 +14,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { cleanUpProcessesAndFiles, sendFourLetterCommand, startApacheServer } from '../scripts/golden/launch.mjs';
 import { startWebHost } from './lib/app.mjs';
+import { findElement } from './lib/find-element.mjs';
 import { readCpuMicros } from './lib/measured-run.mjs';
 import { launchUninstrumentedTab } from './lib/plain-tab.mjs';
 import { computeMedian, printTable } from './lib/table.mjs';
@@ -32,20 +33,6 @@ const znodes = Number(values.znodes);
 /** The writes are sent as transactions of this size, so that the writer needs little CPU time. */
 const WRITES_PER_MULTI = 50;
 const SET_DATA = 5;
-
-/**
- * Waits in the page for an element with the given text, and returns its whole text.
- * @param {{ selector: string, text: string, click?: boolean }} target
- */
-async function findElement({ selector, text, click }) {
-  for (const deadline = performance.now() + 60_000; performance.now() < deadline;) {
-    const element = [...document.querySelectorAll(selector)].find((each) => each.textContent?.includes(text));
-    if (click) element?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
-    if (element !== undefined) return element.textContent?.trim();
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
-  throw new Error(`Found no ${selector} with the text "${text}" within a minute.`);
-}
 
 /** Returns the duration of each animation frame, and the age of the newest row in it. @param {number} durationMs */
 async function recordFrames(durationMs) {

@@ -12,10 +12,11 @@ const bin = new URL('../../bin/zooscope.js', import.meta.url).pathname;
 /**
  * Starts `zooscope serve --connect HOSTS` with an empty home directory.
  * @param {string} hosts
+ * @param {string} [program] The script of the `zooscope` command.
  */
-export async function startWebHost(hosts) {
+export async function startWebHost(hosts, program = bin) {
   const home = mkdtempSync(join(tmpdir(), 'zooscope-bench-'));
-  const app = await startWebHostWithHomeDirectory(home, ['--connect', hosts]);
+  const app = await startWebHostWithHomeDirectory(home, ['--connect', hosts], program);
   return { ...app, stop: () => app.stop().then(() => rmSync(home, { recursive: true, force: true })) };
 }
 

@@ -31,6 +31,17 @@ export async function launchUninstrumentedTab() {
   return {
     ...page,
     goto: (/** @type {string} */ url) => page.call('Page.navigate', { url }),
+    async minimize() {
+      const { windowId } = await send('Browser.getWindowForTarget', { targetId });
+      await send('Browser.setWindowBounds', { windowId, bounds: { windowState: 'minimized' } });
+    },
+    /** Returns the CPU time in ms that the processes which run and draw the page have used so far. */
+    async readCpuMs() {
+      /** @type {{ processInfo: { type: string, cpuTime: number }[] }} */
+      const { processInfo } = await send('SystemInfo.getProcessInfo');
+      const drawing = processInfo.filter(({ type }) => type === 'renderer' || type === 'GPU');
+      return drawing.reduce((sum, { cpuTime }) => sum + cpuTime * 1_000, 0);
+    },
     async close() {
       const exited = once(browser, 'exit');
       void send('Browser.close', {});

@@ -104,6 +104,8 @@ export const HealthMonitorState = v.object({
   atMs: v.nullable(v.number()),
   /** The time since which the ensemble has been monitored without interruption and without any alert. */
   quietSinceMs: v.nullable(v.number()),
+  /** The time of the latest recorded leader election. */
+  lastElectionAtMs: v.optional(v.number()),
   alerts: v.array(HealthAlert),
   /** The alerts whose threshold is exceeded, but not yet for the required duration. */
   pending: v.array(HealthAlert),

@@ -149,7 +149,7 @@ export class ActiveEnsembleConnection {
   logRequest(record: CompletedRequestRecord): void {
     this.requests.add(record);
     if (record.err === 0 && record.path !== null) this.binding.onPathUsed(record.path);
-    this.#requestSender.scheduleSendLater();
+    if (this.requests.isFollowed) this.#requestSender.scheduleSendLater();
     this.#stateThrottle.requestLater();
   }
 

@@ -19,6 +19,8 @@ export class RequestLog {
   readonly #readPolicy: ReadPolicy;
   readonly #ring = new SequencedRingBuffer<RequestLogEntry>(MAX_REQUEST_LOG_ENTRIES);
   #totals: RequestAndByteTotals = { requests: 0, bytesOut: 0, bytesIn: 0 };
+  /** Whether a window has asked for the entries. Until then, new ones need not be sent. */
+  isFollowed = false;
   /** Set while the servers refuse requests because the session lacks a login that they enforce. */
   loginState: { readonly lacksLogin?: true } = {};
 

@@ -28,6 +28,7 @@ import { requestedSelection } from '../../tree/view/stores/select-results.ts';
 import TreeNameField from './TreeNameField.vue';
 import TreeToolbar from '../../tree/view/TreeToolbar.vue';
 import { useTreeCommands } from './use-tree-commands.ts';
+import { createStableComputed } from '../../shared/view/base/stable-computed.ts';
 import SlotOutlet from '../../shared/view/components/base/SlotOutlet.vue';
 import { useTreeFilter } from '../../tree/view/use-tree-filter.ts';
 import { useTreeOptions } from '../../tree/view/use-tree-options.ts';
@@ -49,7 +50,8 @@ const unsaved = useUnsavedEditsStore();
 const decorations = useTreeDecorations(connection, {
   editStatusOf: (path) => unsaved.getZnodeStatus(id.value, path),
 });
-const watched = computed(() => new Set(watches.getActive(id.value).map(({ path }) => path)));
+const watchedPaths = createStableComputed(() => watches.getActive(id.value).map(({ path }) => path));
+const watched = computed(() => new Set(watchedPaths.value));
 const rowCount = computed(() => {
   void tree.version.value;
   return tree.model.rowCount;

@@ -7,6 +7,7 @@ import { computed, effectScope, getCurrentScope, onScopeDispose, shallowRef, wat
 import type { Failure } from '../../shared/contract/shapes.ts';
 import type { OutdatedCause, PollingState, SubscriptionParam } from '../contract/subscriptions.ts';
 import { randomId } from '../../shared/view/base/random-id.ts';
+import { UpdatePacer } from '../../shared/view/base/update-pacer.ts';
 import { isWindowVisible } from '../../shared/view/base/window-visibility.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 import { getBackend, toUiFailure } from '../../shared/view/stores/backend.ts';
@@ -86,6 +87,8 @@ export class ZnodeSubscription<T> {
   readonly #connections = useConnectionsStore();
   readonly #scope = effectScope(true);
   readonly #pacer = new ReadPacer(() => this.#readIfOutdated());
+  /** Delays the reads for other clients' changes while those keep coming. */
+  readonly #changePacer = new UpdatePacer(() => this.#readAgain());
   /** Identifies the link, the session and a file's point in time. It is null while the source cannot be reached. */
   readonly #source = computed(() => {
     const { connectionId } = this.#options;
@@ -201,6 +204,7 @@ export class ZnodeSubscription<T> {
       stopPollingEvents();
       this.#polling.value = 'timely';
       this.#pacer.stop();
+      this.#changePacer.cancel();
       this.#cancelRepeat();
       this.#clearOverdue();
       this.#abortUnneededRead();
@@ -224,21 +228,19 @@ export class ZnodeSubscription<T> {
       return;
     }
     const { minIntervalMs } = this.#options;
-    if (cause === 'change' && minIntervalMs !== undefined)
-      return this.#repeatAfter(this.#readAtMs + minIntervalMs - performance.now());
-    this.#markOutdated();
+    if (cause !== 'change') this.#readAgain();
+    else if (minIntervalMs === undefined) this.#changePacer.request();
+    else this.#repeatAfter(this.#readAtMs + minIntervalMs - performance.now());
+  }
+
+  #readAgain(staleAfterMs = STALE_AFTER_MS): void {
+    this.#markOutdated(staleAfterMs);
     this.#readIfOutdated();
   }
 
   #repeatAfter(delayMs: number): void {
     this.#cancelRepeat();
-    this.#repeatTimer = setTimeout(
-      () => {
-        this.#markOutdated(EXPENSIVE_STALE_AFTER_MS);
-        this.#readIfOutdated();
-      },
-      Math.max(0, delayMs),
-    );
+    this.#repeatTimer = setTimeout(() => this.#readAgain(EXPENSIVE_STALE_AFTER_MS), Math.max(0, delayMs));
   }
 
   #cancelRepeat(): void {
@@ -295,6 +297,7 @@ export class ZnodeSubscription<T> {
     const { signal } = (this.#abort = new AbortController());
     this.#readAtMs = performance.now();
     this.#isAutomaticRead = isAutomatic;
+    this.#changePacer.cancel();
     this.#cancelRepeat();
     this.#isOutdated = false;
     this.awaitsRefresh.value = false;
@@ -314,7 +317,8 @@ export class ZnodeSubscription<T> {
     else {
       this.#clearOverdue();
       this.currentAtMs.value = Date.now();
-      const isFollowed = this.#id !== null && !this.#isOutdated && !this.awaitsRefresh.value;
+      const hasChanged = this.#isOutdated || this.#changePacer.isWaiting || this.awaitsRefresh.value;
+      const isFollowed = this.#id !== null && !hasChanged;
       this.#followedSinceMs = isFollowed && this.#polling.value === 'timely' ? performance.now() : null;
       this.automaticResultAtMs = isAutomatic ? performance.now() : -Infinity;
     }

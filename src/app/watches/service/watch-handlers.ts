@@ -26,6 +26,10 @@ export function createWatchHandlers(
     },
     'watches.list': ({ connectionId }) => connections.get(connectionId).watches.list(),
     'feed.history': ({ connectionId, afterSeq }) => connections.get(connectionId).feed.after(afterSeq),
-    'requests.history': ({ connectionId, afterSeq }) => connections.get(connectionId).requests.after(afterSeq),
+    'requests.history'({ connectionId, afterSeq }) {
+      const { requests } = connections.get(connectionId);
+      requests.isFollowed = true;
+      return requests.after(afterSeq);
+    },
   };
 }

@@ -8,6 +8,7 @@ import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useWatchesStore } from './stores/watches.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import AddWatchDialog from './AddWatchDialog.vue';
+import { usePacedWatches } from './use-paced-watches.ts';
 import WatchTable from './WatchTable.vue';
 import { znodeWatchTabSlot } from '../../znodes/view/extensions.ts';
 
@@ -17,9 +18,9 @@ const store = useWatchesStore();
 const toasts = useToastsStore();
 
 const isAdding = ref<boolean>(false);
+const allWatches = usePacedWatches(() => connectionId);
 const watches = computed(() =>
-  store
-    .of(connectionId)
+  allWatches.value
     .filter((watch) => watch.path === path || (watch.kind === 'recursive' && isInSubtree(path, watch.path))),
 );
 

@@ -13,9 +13,11 @@ import Button from '../../shared/view/components/base/Button.vue';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
+import { createStableComputed } from '../../shared/view/base/stable-computed.ts';
 import { useRequest } from '../../shared/view/base/use-request.ts';
 import ViewPage from '../../shared/view/components/patterns/ViewPage.vue';
 import AddWatchDialog from './AddWatchDialog.vue';
+import { usePacedWatches } from './use-paced-watches.ts';
 import { resumeWatches } from './use-start-watch.ts';
 import { useWatchEvents, isFeedDocked } from './use-watch-events.ts';
 import WatchEventFilters from './WatchEventFilters.vue';
@@ -39,7 +41,8 @@ const loading = useRequest();
 const resuming = useRequest();
 
 const isAdding = ref<boolean>(false);
-const watches = computed(() => store.of(connectionId));
+const watches = usePacedWatches(() => connectionId);
+const isLoaded = computed(() => store.byConnection.has(connectionId));
 const activeCount = computed(() => watches.value.filter(({ ended }) => ended === null).length);
 const isConnected = computed(() => connections.liveSessions.has(connectionId));
 const isInterrupted = computed(() => !isConnected.value && store.getActive(connectionId).length > 0);
@@ -54,7 +57,7 @@ const eventTotal = computed(() =>
     { time: time(Math.min(Date.now(), ...watches.value.map(({ setAtMs }) => setAtMs))) },
   ),
 );
-const resumablePaths = computed(() => store.getResumable(connectionId).map(({ path }) => formatZnodePath(path)));
+const resumablePaths = createStableComputed(() => store.getResumable(connectionId).map(({ path }) => formatZnodePath(path)));
 const isEmpty = computed(() => rows.value.length === 0);
 const isFiltered = computed(() => state.value.text !== '' || state.value.type !== 'all');
 
@@ -99,7 +102,7 @@ void load();
         t('watches.add.open')
       }}</Button>
     </template>
-    <template v-if="store.byConnection.has(connectionId)" #status>
+    <template v-if="isLoaded" #status>
       <strong class="summary" role="status">
         <span class="dot" :class="{ active: activeCount > 0, interrupted: isInterrupted }" />{{ summary }}
       </strong>

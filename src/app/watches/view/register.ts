@@ -3,6 +3,7 @@
 import { Eye } from '@lucide/vue';
 import { computed, defineAsyncComponent, watch } from 'vue';
 import { appStartHooks } from '../../shared/view/base/start-hooks.ts';
+import { usePacedValue } from '../../shared/view/base/update-pacer.ts';
 import { hasLiveServers, registerView } from '../../shared/view/base/views.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
@@ -40,9 +41,13 @@ viewListBadgeProviders.addForAll((connection) => {
   const watches = useWatchesStore();
   const figure = computed(() => watches.of(connection().connectionId).filter(({ ended }) => ended === null).length);
   const unseen = useUnseenEventsStore();
+  const getUnseenCount = (): number => unseen.of(connection().connectionId);
+  const unseenCount = usePacedValue(getUnseenCount, {
+    getKey: () => getUnseenCount() > 0 && connection().connectionId,
+  });
   return computed(() => {
     const { count } = useText();
-    const events = unseen.of(connection().connectionId);
+    const events = unseenCount.value;
     if (events > 0)
       return {
         watches: { text: events > 99 ? '99+' : String(events), isNews: true, note: count('watches.unseen', events) },

@@ -13,6 +13,7 @@ import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useWatchEventsStore, type WatchEventListState } from './stores/watch-events.ts';
 import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import { saveLocalFileOrShowError } from '../../shared/view/base/local-files.ts';
+import { usePacedValue } from '../../shared/view/base/update-pacer.ts';
 import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { useUnseenEventsStore } from './stores/unseen-events.ts';
@@ -83,7 +84,8 @@ export function useWatchEvents(connectionId: string): WatchEventList {
   const feed = useEventFeedStore();
   const store = useWatchEventsStore();
   const state = computed(() => store.of(connectionId));
-  const liveLog = computed(() => feed.log(connectionId));
+  const isOnScreen = useIsOnScreen();
+  const liveLog = usePacedValue(() => feed.log(connectionId), { isShown: () => isOnScreen.value });
   const shownLog = computed(() => state.value.pausedLog ?? liveLog.value);
   const update = (fields: Partial<WatchEventListState>): void => store.update(connectionId, fields);
   const matching = computed(() => {
@@ -110,7 +112,6 @@ export function useWatchEvents(connectionId: string): WatchEventList {
   });
 
   const unseenEvents = useUnseenEventsStore();
-  const isOnScreen = useIsOnScreen();
   watchEffect(
     () => {
       if (isOnScreen.value && state.value.pausedLog === null && unseenEvents.of(connectionId) > 0)

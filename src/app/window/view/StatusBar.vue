@@ -7,6 +7,7 @@ import { Lock, LockOpen } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ConnectionState } from '../../connections/contract/connections.ts';
 import { formatHexId } from '#core/model/zxid.ts';
+import { usePacedValue } from '../../shared/view/base/update-pacer.ts';
 import { joinText } from '../../shared/view/i18n/join-text.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -59,13 +60,16 @@ const ensemble = computed(() =>
 const warnings = computed(() =>
   statusBarWarningProviders.items.flatMap((findWarning) => findWarning(connection) ?? []),
 );
+const counters = usePacedValue(() => ({ ...connection.totals, ...connection.load }), {
+  getKey: () => connection.connectionId,
+});
 const sessionDetails = computed(() => {
-  const { bytesIn, bytesOut, requests } = connection.totals;
+  const { bytesIn, bytesOut, requests, watches } = counters.value;
   return [
     t('workbench.sessionTimeout', { time: duration(connection.sessionTimeoutMs) }),
     count('workbench.requests', requests),
     t('workbench.traffic', { out: bytes(bytesOut), in: bytes(bytesIn) }),
-    count('workbench.watches', connection.load.watches),
+    count('workbench.watches', watches),
     t('workbench.copySession'),
   ].join(' · ');
 });
@@ -151,9 +155,9 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
     <div class="middle">
       <StatusBarServers v-if="ensemble && !hasHiddenFault" :connection-id="connection.connectionId" />
       <RunningJobsIndicator />
-      <span v-if="connection.load.queued > 0">{{ t('workbench.queued', { n: number(connection.load.queued) }) }}</span>
+      <span v-if="counters.queued > 0">{{ t('workbench.queued', { n: number(counters.queued) }) }}</span>
       <span class="in-flight truncate">{{
-        connection.load.inFlight > 0 ? t('workbench.inFlight', { n: number(connection.load.inFlight) }) : ''
+        counters.inFlight > 0 ? t('workbench.inFlight', { n: number(counters.inFlight) }) : ''
       }}</span>
     </div>
   </section>

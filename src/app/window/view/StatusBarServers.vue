@@ -3,6 +3,7 @@
 import { useResizeObserver } from '@vueuse/core';
 import { computed, useTemplateRef, watch } from 'vue';
 import { formatHexId } from '#core/model/zxid.ts';
+import { usePacedValue } from '../../shared/view/base/update-pacer.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useCommandsStore } from '../../shared/view/stores/commands.ts';
@@ -29,8 +30,11 @@ const session = computed(() => {
   const connection = connections.byId.get(connectionId);
   return connection?.state === 'connected' ? connection : null;
 });
+const sessionZxid = usePacedValue(() => session.value?.lastZxid ?? 0n, {
+  getKey: () => session.value !== null && connectionId,
+});
 const zxid = computed(() => {
-  const latest = findLatestZxid(servers.value, session.value?.lastZxid ?? 0n);
+  const latest = findLatestZxid(servers.value, sessionZxid.value);
   return latest === null ? '' : formatHexId(latest);
 });
 /** A lost session is the first sign of a failover, so it ends the verdict of the last poll. */

@@ -99,6 +99,7 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
       serversWithoutMetrics,
       unmeasured,
       quietSinceMs: last === null || firing.length > 0 ? null : this.stored.timeline.quietSinceMs(),
+      lastElectionAtMs: this.stored.timeline.listElections()[0]?.atMs,
       rules: formatAlertRules(rules, false),
       troubles: [...this.#problems.values()],
     };

@@ -22,16 +22,17 @@ const useElectionsStore = defineStore('elections', () => {
   return { of, put, load };
 });
 
-/** Returns the elections, newest first. They are reloaded after each health sample while the view is on screen. */
+/** Returns the elections, newest first. While the view is on screen, they are reloaded after each new one. */
 export function useLeaderElections(connectionId: string): ComputedRef<readonly LeaderElection[]> {
   const store = useElectionsStore();
   const healthStore = useHealthStore();
   const onScreen = useIsOnScreen();
   watch(
-    [onScreen, () => healthStore.of(connectionId)?.atMs],
-    () => {
+    [onScreen, () => healthStore.of(connectionId)],
+    ([isShown, health], [wasShown]) => {
+      const isCurrent = wasShown && health?.lastElectionAtMs === store.of(connectionId).elections[0]?.atMs;
       // After a failure the previous list stays, and the next sample causes another attempt.
-      if (onScreen.value && !isViewer()) store.load(connectionId).catch(() => undefined);
+      if (isShown && !isCurrent && !isViewer()) store.load(connectionId).catch(() => undefined);
     },
     { immediate: true },
   );

@@ -23,16 +23,18 @@ export function trackChangedRows(
   rows: Readonly<Ref<RowStats | null>>,
   getSiblings: (path: string) => ChildList | null,
 ): (path: string) => boolean {
+  /** The rows of one result share a timer, so that the list is drawn once when their highlights end. */
   const timers = shallowReactive(new Map<string, ReturnType<typeof setTimeout>>());
   watch(rows, (now, before) => {
-    for (const [path, { stat }] of now ?? []) {
-      if (stat === null || !hasChanged(stat, before?.get(path)?.stat, getSiblings(path))) continue;
-      clearTimeout(timers.get(path));
-      timers.set(
-        path,
-        setTimeout(() => timers.delete(path), ROW_HIGHLIGHT_MS),
-      );
-    }
+    const changed = [...(now ?? [])].flatMap(([path, { stat }]) =>
+      stat !== null && hasChanged(stat, before?.get(path)?.stat, getSiblings(path)) ? [path] : [],
+    );
+    if (changed.length === 0) return;
+
+    const timer = setTimeout(() => {
+      for (const path of changed) if (timers.get(path) === timer) timers.delete(path);
+    }, ROW_HIGHLIGHT_MS);
+    for (const path of changed) timers.set(path, timer);
   });
   onScopeDispose(() => timers.forEach((timer) => clearTimeout(timer)));
   return (path) => timers.has(path);

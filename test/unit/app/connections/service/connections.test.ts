@@ -322,7 +322,7 @@ describe('closing a connection', () => {
 });
 
 describe('the command log', () => {
-  test('records every request and sends the entries in batches', async () => {
+  test('records every request and sends the entries in batches once they have been asked for', async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     await h.call('node.stat', { connectionId, path: '/' });
@@ -338,13 +338,18 @@ describe('the command log', () => {
       { seq: 4, operation: 'exists', path: '/', result: 'Ok', server: 'zk1:2181' },
       { seq: 5, operation: 'getData', path: '/gone', result: 'NoNode' },
     ]);
-    expect(h.emitted('requests.entries')).toEqual([log]);
+    expect(h.emitted('requests.entries')).toEqual([]);
     expect(await h.call('requests.history', { connectionId, afterSeq: 1 })).toEqual(log.slice(1));
+
+    await h.call('node.stat', { connectionId, path: '/' });
+    await h.clock.advance(300);
+    expect(h.emitted('requests.entries')).toEqual([await h.call('requests.history', { connectionId, afterSeq: 0 })]);
   });
 
   test('sends only the newest entry of a burst, and keeps all in its history', async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
+    await h.call('requests.history', { connectionId, afterSeq: 0 });
     await h.clock.advance(1_000);
     for (let i = 0; i < 3; i++) {
       const paths = Array.from({ length: 500 }, (_, n) => `/n${i}-${n}`);
