@@ -19,8 +19,8 @@ import { createStoredStateSource, selectNodes, type StoredState } from './stored
 type Storage = Pick<TransferStorageAdapters, 'files' | 'tools'>;
 type ProblemsByTarget = Map<string, ReturnType<StoredState['findProblem']>>;
 
-async function* readNodes({ files, tools }: Storage, { file, format }: KnownExport) {
-  if (format === 'zooscope') yield* selectNodes(readExport(files.input(file), tools));
+async function* readNodes({ files, tools }: Storage, { file, format }: KnownExport, from = '') {
+  if (format === 'zooscope') yield* selectNodes(readExport(files.input(file), tools, from));
   else yield* (await validateExportFile(files.input(file), tools, () => undefined)).records();
 }
 
@@ -61,7 +61,7 @@ function toState(storage: Storage, query: TimelineQuery, known: KnownExport, pro
     omits,
     lacksUnreadable,
     modifiedMs,
-    readNodes: isConfirmed ? undefined : () => readNodes(storage, known),
+    readNodes: isConfirmed ? undefined : (from) => readNodes(storage, known, from),
     isProven: (stat) => isFromSameEnsemble(query, hasSameChroot ? target : undefined, stat),
     findProblem() {
       const problem = problems.get(key) ?? findProblem();

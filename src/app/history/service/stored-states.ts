@@ -37,8 +37,11 @@ export interface StoredState extends Pick<Evidence, 'bytes' | 'omits' | 'lacksUn
   readonly point: HistoryPoint & { readonly file: string };
   /** The path of the state's root on the server, which includes any chroot. */
   readonly root: string;
-  /** Streams the znodes in traversal order. It is absent if they cannot be streamed, or lack this ensemble's stats. */
-  readonly readNodes?: (() => AsyncIterable<readonly NodeRecord[]>) | undefined;
+  /**
+   * Streams the znodes in traversal order, and may skip those before the relative path `from`. It is absent if they
+   * cannot be streamed, or lack this ensemble's stats.
+   */
+  readonly readNodes?: ((from: string) => AsyncIterable<readonly NodeRecord[]>) | undefined;
   /** Reads the queried znode from a state without `readNodes`. */
   readonly readZnode?: () => Promise<StoredZnode | null>;
   /** Whether the state is proven to be from the connection's ensemble, without a request. */
@@ -71,7 +74,7 @@ const findBelow = (query: TimelineQuery, { root }: StoredState): string =>
 /** A state is sorted, so it is read only as far as the end of the subtree. */
 async function* readSubtree(query: TimelineQuery, state: StoredState): AsyncGenerator<NodeRecord> {
   const below = findBelow(query, state);
-  for await (const batch of state.readNodes?.() ?? []) {
+  for await (const batch of state.readNodes?.(below) ?? []) {
     throwIfCancelled(query.signal);
     for (const node of batch) {
       if (isInRelativeSubtree(node.path, below))

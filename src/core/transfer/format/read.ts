@@ -39,12 +39,14 @@ export type ExportStreamItem =
 /**
  * Reads a whole export.
  *
+ * @param from For a caller that only looks up this relative path or its subtree. Most earlier znodes are then skipped
+ *   unparsed, so the counts and the checksum may not be verified.
  * @throws UsageError BadExport with the line number and the reason if the file is truncated, was edited, has a newer
  *   format or is not an export.
  */
-export async function* readExport(input: ExportInput, tools: TransferPlatformUtils): AsyncGenerator<ExportStreamItem> {
+export async function* readExport(input: ExportInput, tools: TransferPlatformUtils, from = ''): AsyncGenerator<ExportStreamItem> {
   const reader = new ExportReader(tools, input.edited === true);
-  for await (const chunk of normalizeTextStream(input.chunks())) yield* reader.push(chunk);
+  for await (const chunk of normalizeTextStream(input.chunks())) yield* reader.push(chunk, from);
   yield* reader.end();
 }
 
@@ -61,6 +63,7 @@ export class ExportReader {
   #header: ExportHeader | null = null;
   #last: string | null = null;
   #ended = false;
+  #hasSkippedLines = false;
   /** The running totals of the znodes read so far, for comparison with the trailer. */
   nodes = 0;
   bytes = 0;
@@ -100,12 +103,18 @@ export class ExportReader {
     return this.#hash;
   }
 
-  /** @throws UsageError BadExport if a line is invalid. */
-  push(chunk: Uint8Array): ExportStreamItem[] {
+  /**
+   * @param from The chunk is skipped if all its znodes precede this path.
+   * @throws UsageError BadExport if a line is invalid.
+   */
+  push(chunk: Uint8Array, from = ''): ExportStreamItem[] {
+    const lines = this.#lines.push(chunk);
+    if (from !== '' && this.#trySkip(lines, from)) return [];
+
     const out: ExportStreamItem[] = [];
     let nodes: NodeRecord[] = [];
     let positions: number[] = [];
-    for (const line of this.#lines.push(chunk)) {
+    for (const line of lines) {
       this.#line++;
       const { position } = this;
       this.position += line.length;
@@ -156,6 +165,22 @@ export class ExportReader {
         ? exportFileMessages.noTrailerAfterEdit({ trailer: `${EXPORT_TRAILER_PREFIX}}` })
         : exportFileMessages.noTrailer(),
     );
+  }
+
+  /** The znodes are sorted, so the last line decides for all. */
+  #trySkip(lines: readonly Uint8Array[], from: string): boolean {
+    const lastLine = lines.at(-1);
+    const isSorted = this.#header !== null && this.#header.options.changes === undefined;
+    if (lastLine === undefined || !isSorted || this.#ended) return false;
+
+    const path = findPath(lastLine);
+    if (path === null || compareInTraversalOrder(path, from) >= 0) return false;
+
+    this.#hasSkippedLines = true;
+    this.#last = path;
+    this.#line += lines.length;
+    for (const { length } of lines) this.position += length;
+    return true;
   }
 
   #consumeLine(line: Uint8Array): ExportStreamItem | { readonly kind: 'node'; readonly node: NodeRecord } {
@@ -213,7 +238,7 @@ export class ExportReader {
   #verifyTrailer(text: string): ExportTrailer {
     this.#ended = true;
     const { nodes, bytes, changed } = this;
-    if (this.#edited) {
+    if (this.#edited || this.#hasSkippedLines) {
       // Editing a file does not add the znodes that the export could not read.
       const unreadable = Number(/"unreadable":\s*(\d+)/.exec(text)?.[1] ?? 0);
       const left = { ephemeral: 0, system: 0, unreadable, vanished: 0 };
@@ -255,6 +280,16 @@ function isCompleteTrailer(text: string): boolean {
     return isTrailer(parseExportLineJson(text));
   } catch (error) {
     if (error instanceof ExportLineProblem) return false;
+    throw error;
+  }
+}
+
+/** Returns null unless the line is a valid znode. */
+function findPath(line: Uint8Array): string | null {
+  try {
+    return parseExportNode(parseExportLineJson(decodeUtf8(line))).path;
+  } catch (error) {
+    if (error instanceof ExportLineProblem) return null;
     throw error;
   }
 }

@@ -27,7 +27,7 @@ export function createSnapshotSource(
         bytes: content.bytes,
         omits: ['ephemerals'],
         lacksUnreadable: content.unreadable > 0,
-        readNodes: () => selectNodes(readExport(files.input(file), tools)),
+        readNodes: (from) => selectNodes(readExport(files.input(file), tools, from)),
         isProven: (stat) => isFromSameEnsemble(query, target, stat),
         async findProblem() {
           ownIds ??= service.listOwn(connection.id);

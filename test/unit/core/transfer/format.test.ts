@@ -21,9 +21,9 @@ import {
 } from './memory-export.ts';
 import { pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
 
-async function readAll(bytes: Uint8Array, chunkBytes?: number): Promise<NodeRecord[]> {
+async function readAll(bytes: Uint8Array, chunkBytes?: number, from?: string): Promise<NodeRecord[]> {
   const nodes: NodeRecord[] = [];
-  for await (const part of readExport(createInMemoryExportInput(bytes, chunkBytes), tools))
+  for await (const part of readExport(createInMemoryExportInput(bytes, chunkBytes), tools, from))
     if (part.kind === 'nodes') nodes.push(...part.nodes);
   return nodes;
 }
@@ -36,6 +36,23 @@ const badExportAt = (line: number, reason: RegExp): unknown =>
   });
 
 describe('the export format', () => {
+  test('a lookup skips earlier znodes, and yields every znode from its path on', async () => {
+    const records = generateRandomNodeRecords(createSeededRandom(1), 60);
+    const bytes = encodeUtf8(buildExportText(records).text);
+    for (const [at, { path }] of records.entries()) {
+      const nodes = await readAll(bytes, 700, path);
+      expect(nodes.slice(at - records.length)).toStrictEqual(records.slice(at));
+      expect(nodes.length).toBeLessThan(records.length - at + 20);
+    }
+  });
+
+  test('a lookup still rejects a truncated file', async () => {
+    const records = generateRandomNodeRecords(createSeededRandom(1), 60);
+    const bytes = encodeUtf8(buildExportText(records).text);
+    const lookup = readAll(bytes.subarray(0, bytes.length / 2), 700, records.at(-1)?.path);
+    await expect(lookup).rejects.toMatchObject({ code: 'BadExport' });
+  });
+
   test.each(Array.from({ length: 40 }, (_, seed) => seed))('round-trips random znodes (seed %i)', async (seed) => {
     const random = createSeededRandom(seed);
     const records = generateRandomNodeRecords(random, 60);
