@@ -2,7 +2,7 @@
  * Measures the CPU time and memory of the desktop app at rest, after a first launch: three local servers and their demo
  * clients run, and the Overview is open. The baseline is an empty Electron window.
  *
- *   node bench/idle.mjs [--settle SECONDS] [--seconds SECONDS] [--no-baseline]
+ *   node bench/idle.mjs [--settle SECONDS] [--seconds SECONDS] [--no-baseline] [--app CHECKOUT]
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -13,6 +13,7 @@ import { formatRatio, printTable } from './lib/table.mjs';
 
 const { values: options } = parseArgs({
   options: {
+    app: { type: 'string' },
     settle: { type: 'string', default: '40' },
     seconds: { type: 'string', default: '30' },
     'no-baseline': { type: 'boolean', default: false },
@@ -67,7 +68,7 @@ async function waitInPage(app, condition, description) {
 const sum = (rows, field, name) =>
   rows.filter((row) => name === undefined || row.name === name).reduce((total, row) => total + row[field], 0);
 
-const desktop = await startDesktop();
+const desktop = await startDesktop(options.app);
 const app = await desktop.launch('app');
 await waitInPage(app, () => document.querySelectorAll('ul.cards > li').length === 3, 'three servers in the Overview');
 await delay(SETTLE_MS);

@@ -30,7 +30,8 @@ const { values: options } = parseArgs({
 });
 const ZNODES = 50;
 const RETAINED_EVENTS = 5_000;
-const WARM_UP_SECONDS = 5;
+const FILL_SECONDS = 15;
+const WARM_UP_SECONDS = 10;
 const MAIN_THREAD_METRICS = ['ThreadTime', 'ScriptDuration', 'RecalcStyleDuration', 'LayoutDuration'];
 
 /** @typedef {Awaited<ReturnType<typeof launchUninstrumentedTab>>} Page */
@@ -112,7 +113,7 @@ for (let n = 0; n < ZNODES; n++) await writer.create(`/feed/n${n}`, createValue(
 const windows = [await startWatching('this checkout', join(import.meta.dirname, '..'))];
 try {
   if (options.against !== undefined) windows.push(await startWatching('the other', options.against));
-  await write(RETAINED_EVENTS / WARM_UP_SECONDS, WARM_UP_SECONDS);
+  await write(RETAINED_EVENTS / FILL_SECONDS, FILL_SECONDS);
 
   const table = [['CPU time, ms per minute', 'page', 'main thread', 'script', 'style', 'layout']];
   for (const [situation, enter] of Object.entries(SITUATIONS)) {

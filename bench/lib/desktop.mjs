@@ -29,11 +29,11 @@ app.setPath('userData', process.env.ZOOSCOPE_HOME);
 app.whenReady().then(() => new BrowserWindow({ width: 1280, height: 820 }).loadURL('data:text/html,<p>Empty'));
 app.on('window-all-closed', () => app.quit());`;
 
-/** Returns the commands that start the app and the empty window. @param {string} directory */
-function stageCommands(directory) {
+/** Returns the commands that start the app and the empty window. @param {string} directory @param {string} [checkout] */
+function stageCommands(directory, checkout) {
   const release = findElectron();
   if (release === undefined) throw new Error('Electron is not installed. Run scripts/install-prerequisites.sh.');
-  const [electron, app] = stageDesktopApp(directory, release.directory);
+  const [electron, app] = stageDesktopApp(directory, release.directory, checkout);
   writeFileSync(join(directory, 'empty.cjs'), EMPTY_APP);
   const installed = process.env['ZOOSCOPE_DESKTOP'];
   return {
@@ -81,11 +81,14 @@ async function attachToWindow(send) {
   }
 }
 
-/** Starts the X server, the bus and the window manager. Everything is stopped and removed when the process exits. */
-export async function startDesktop() {
+/**
+ * Starts the X server, the bus and the window manager. Everything is stopped and removed when the process exits.
+ * @param {string} [checkout] Another built checkout to run instead of this one.
+ */
+export async function startDesktop(checkout) {
   const root = mkdtempSync(join(tmpdir(), 'zooscope-bench-'));
   chmodSync(root, 0o777);
-  const commands = stageCommands(root);
+  const commands = stageCommands(root, checkout);
   /** @type {Record<string, string>} */
   const env = { PATH: '/usr/bin:/bin', HOME: root, XDG_RUNTIME_DIR: root, LANG: 'C.UTF-8', NO_AT_BRIDGE: '1' };
   /** @type {(() => void)[]} */

@@ -22,11 +22,12 @@ export function linkOrCopy(source, target) {
 /**
  * @param {string} directory An empty directory that every user can read.
  * @param {string} electronDirectory
+ * @param {string} [checkout] The built checkout.
  * @returns {[electron: string, app: string]} The command that starts the app.
  */
-export function stageDesktopApp(directory, electronDirectory) {
-  for (const file of [...APP_FILES, ...OPTIONAL_PACKAGES].filter((each) => existsSync(join(REPOSITORY, each))))
-    linkOrCopy(join(REPOSITORY, file), join(directory, 'app', file));
+export function stageDesktopApp(directory, electronDirectory, checkout = REPOSITORY) {
+  for (const file of [...APP_FILES, ...OPTIONAL_PACKAGES].filter((each) => existsSync(join(checkout, each))))
+    linkOrCopy(join(checkout, file), join(directory, 'app', file));
   // Only root runs the app as another user. Anyone else's copy of chrome-sandbox would no longer belong to root.
   if (process.getuid?.() !== 0) return [join(electronDirectory, 'electron'), join(directory, 'app')];
   linkOrCopy(electronDirectory, join(directory, 'electron'));

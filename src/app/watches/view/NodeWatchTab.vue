@@ -20,8 +20,9 @@ const toasts = useToastsStore();
 const isAdding = ref<boolean>(false);
 const allWatches = usePacedWatches(() => connectionId);
 const watches = computed(() =>
-  allWatches.value
-    .filter((watch) => watch.path === path || (watch.kind === 'recursive' && isInSubtree(path, watch.path))),
+  allWatches.value.filter(
+    (watch) => watch.path === path || (watch.kind === 'recursive' && isInSubtree(path, watch.path)),
+  ),
 );
 
 store.track(connectionId).catch((thrown: unknown) => toasts.showError(t('watches.listFailed'), thrown, connectionId));

@@ -57,7 +57,9 @@ const eventTotal = computed(() =>
     { time: time(Math.min(Date.now(), ...watches.value.map(({ setAtMs }) => setAtMs))) },
   ),
 );
-const resumablePaths = createStableComputed(() => store.getResumable(connectionId).map(({ path }) => formatZnodePath(path)));
+const resumablePaths = createStableComputed(() =>
+  store.getResumable(connectionId).map(({ path }) => formatZnodePath(path)),
+);
 const isEmpty = computed(() => rows.value.length === 0);
 const isFiltered = computed(() => state.value.text !== '' || state.value.type !== 'all');
 

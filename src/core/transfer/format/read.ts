@@ -44,7 +44,11 @@ export type ExportStreamItem =
  * @throws UsageError BadExport with the line number and the reason if the file is truncated, was edited, has a newer
  *   format or is not an export.
  */
-export async function* readExport(input: ExportInput, tools: TransferPlatformUtils, from = ''): AsyncGenerator<ExportStreamItem> {
+export async function* readExport(
+  input: ExportInput,
+  tools: TransferPlatformUtils,
+  from = '',
+): AsyncGenerator<ExportStreamItem> {
   const reader = new ExportReader(tools, input.edited === true);
   for await (const chunk of normalizeTextStream(input.chunks())) yield* reader.push(chunk, from);
   yield* reader.end();

@@ -45,10 +45,12 @@ export async function findChecksumProblem(
 /**
  * Parses the content of an archived export.
  *
+ * @param from See `readExport`.
  * @throws UsageError BadExport if the export is invalid.
  */
 export const parseArchivedExport = (
   file: StoredFile,
   content: AsyncIterable<Uint8Array>,
+  from = '',
 ): AsyncIterable<ExportStreamItem> =>
-  readExport({ name: getContentName(file), chunks: () => content }, nodeJsTransferPlatformUtils);
+  readExport({ name: getContentName(file), chunks: () => content }, nodeJsTransferPlatformUtils, from);

@@ -65,11 +65,11 @@ async function locateState(archive: string, atMs: number, query: TimelineQuery) 
   }
 }
 
-async function* readExportedNodes(archive: string, file: StoredFile) {
+async function* readExportedNodes(archive: string, file: StoredFile, from: string) {
   const identityFile = getArchiveIdentityFile(archive);
   const reader = await openArchive(archive, identityFile === undefined ? [] : await readIdentityFile(identityFile));
   try {
-    yield* selectNodes(parseArchivedExport(file, reader.readContent(file)));
+    yield* selectNodes(parseArchivedExport(file, reader.readContent(file), from));
   } finally {
     await reader.close();
   }
@@ -122,7 +122,7 @@ function toStates(archive: string, manifest: Manifest, query: TimelineQuery): St
       ...toState(file, file.timeMs, getConfirmedMs(file)),
       omits: ['ephemerals'],
       lacksUnreadable: file.unreadable > 0,
-      readNodes: hasSameChroot(manifest, client) ? () => readExportedNodes(archive, file) : undefined,
+      readNodes: hasSameChroot(manifest, client) ? (from) => readExportedNodes(archive, file, from) : undefined,
     })),
   ];
 }

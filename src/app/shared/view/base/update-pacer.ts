@@ -1,6 +1,6 @@
 /**
  * Limits how often a view follows something that keeps changing. Changes are shown immediately until they come in a
- * burst. From then on they are shown once a second, until a second passes without one. All pacers use the same beat, so
+ * burst. From then on they are shown at most once a second, until two seconds pass without one. All pacers use the same beat, so
  * the browser draws their updates in one frame.
  */
 
@@ -11,6 +11,10 @@ const BEAT_MS = 1_000;
 /** This many updates within `BURST_MS` are a burst. */
 const BURST_UPDATES = 5;
 const BURST_MS = 2_000;
+
+/** Returns the delay until the first beat that is at least `afterMs` away. */
+export const getDelayUntilBeat = (afterMs = 0): number =>
+  Math.ceil(afterMs + BEAT_MS - ((performance.now() + afterMs) % BEAT_MS));
 
 export class UpdatePacer {
   readonly #update: () => void;
@@ -33,8 +37,8 @@ export class UpdatePacer {
 
     const nowMs = performance.now();
     const isWithin = (ms: number, index: number): boolean => nowMs - (this.#updatedAtMs.at(index) ?? -Infinity) < ms;
-    this.#isBusy = isWithin(BEAT_MS, -1) && (this.#isBusy || isWithin(BURST_MS, -BURST_UPDATES));
-    if (this.#isBusy) this.#timer = setTimeout(() => this.#run(), Math.ceil(BEAT_MS - (nowMs % BEAT_MS)));
+    this.#isBusy = isWithin(BURST_MS, this.#isBusy ? -1 : -BURST_UPDATES);
+    if (this.#isBusy && isWithin(BEAT_MS, -1)) this.#timer = setTimeout(() => this.#run(), getDelayUntilBeat());
     else this.#run();
   }
 

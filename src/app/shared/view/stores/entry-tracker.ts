@@ -36,14 +36,15 @@ export interface ConnectionLogTracker<T extends ConnectionLogEntry> {
 export function createConnectionLogTracker<T extends ConnectionLogEntry>(
   maxEntries: number,
   history: (connectionId: string, afterSeq: number) => Promise<readonly T[]>,
-  compact: (log: SequencedLog<T>) => SequencedLog<T> = (log) => log,
+  compact: (log: SequencedLog<T>, added: readonly T[]) => SequencedLog<T> = (log) => log,
 ): ConnectionLogTracker<T> {
   const logs = shallowRef<ReadonlyMap<string, SequencedLog<T>>>(new Map());
   /** The entries that arrive during a `history` call, by connection. They are added to the log after the call. */
   const pendingBatches = new Map<string, T[]>();
 
-  function put(connectionId: string, log: SequencedLog<T>): void {
-    if (logs.value.get(connectionId) !== log) setInMapRef(logs, connectionId, compact(log));
+  function append(connectionId: string, log: SequencedLog<T>, entries: readonly T[], markInitialGap = true): void {
+    const next = appendLogEntries(log, entries, maxEntries, markInitialGap);
+    if (next !== log) setInMapRef(logs, connectionId, compact(next, entries));
   }
 
   async function fetchHistory(connectionId: string): Promise<void> {
@@ -56,8 +57,7 @@ export function createConnectionLogTracker<T extends ConnectionLogEntry>(
     } finally {
       pendingBatches.delete(connectionId);
       const log = logs.value.get(connectionId);
-      if (log !== undefined)
-        put(connectionId, appendLogEntries(log, [...fetched, ...pending], maxEntries, log.lastSeq > 0));
+      if (log !== undefined) append(connectionId, log, [...fetched, ...pending], log.lastSeq > 0);
     }
   }
 
@@ -70,7 +70,7 @@ export function createConnectionLogTracker<T extends ConnectionLogEntry>(
       pending.push(...entries);
       pending.splice(0, Math.max(0, pending.length - maxEntries));
     } else if (findSequenceGapBeforeBatch(log, entries) === null) {
-      put(connectionId, appendLogEntries(log, entries, maxEntries));
+      append(connectionId, log, entries);
     } else {
       // Entries are missing before this batch, so fetch them. If that fails, the UI marks the gap with a row.
       const fetching = fetchHistory(connectionId);
@@ -83,7 +83,7 @@ export function createConnectionLogTracker<T extends ConnectionLogEntry>(
     logs,
     async track(connectionId) {
       if (logs.value.has(connectionId)) return;
-      put(connectionId, EMPTY_SEQUENCED_LOG);
+      setInMapRef(logs, connectionId, EMPTY_SEQUENCED_LOG);
       await fetchHistory(connectionId);
     },
     addBatch(batch) {

@@ -2,7 +2,11 @@
 
 import { onScopeDispose, shallowReactive, watch, type Ref } from 'vue';
 import type { Stat } from '#core/model/stat.ts';
+import { getDelayUntilBeat } from '#app/shared/view/base/update-pacer.ts';
 import { ROW_HIGHLIGHT_MS, type ChildList } from './child-list.ts';
+
+/** A highlight ends on the next beat after this time, in the frame of the other live updates. */
+const MIN_HIGHLIGHT_MS = 1_000;
 
 type RowStats = ReadonlyMap<string, { readonly stat: Stat | null }>;
 
@@ -33,7 +37,7 @@ export function trackChangedRows(
 
     const timer = setTimeout(() => {
       for (const path of changed) if (timers.get(path) === timer) timers.delete(path);
-    }, ROW_HIGHLIGHT_MS);
+    }, getDelayUntilBeat(MIN_HIGHLIGHT_MS));
     for (const path of changed) timers.set(path, timer);
   });
   onScopeDispose(() => timers.forEach((timer) => clearTimeout(timer)));

@@ -26,9 +26,10 @@ export { isSequencedLogGap } from '#app/shared/view/stores/entry-log.ts';
 export type { EventFeedEntry };
 export type EventFeedRow = EventFeedEntry | SequencedLogGap;
 
+const bytesOf = (row: EventFeedRow): number => (isSequencedLogGap(row) ? 0 : getEntryValueBytes(row));
+
 /** Removes the values of the oldest entries, if all values together exceed the limit. */
 function limitValueBytes(log: SequencedLog<EventFeedEntry>): SequencedLog<EventFeedEntry> {
-  const bytesOf = (row: EventFeedRow): number => (isSequencedLogGap(row) ? 0 : getEntryValueBytes(row));
   let excess = log.rows.reduce((sum, row) => sum + bytesOf(row), 0) - MAX_RETAINED_VALUE_BYTES;
   if (excess <= 0) return log;
   const rows = log.rows.map((row) => {
@@ -39,11 +40,20 @@ function limitValueBytes(log: SequencedLog<EventFeedEntry>): SequencedLog<EventF
   return { ...log, rows };
 }
 
+/** Like `limitValueBytes`, but adds up the values only once some entry is larger than its share of the limit. */
+function createValueLimiter(): (log: SequencedLog<EventFeedEntry>, added: readonly EventFeedEntry[]) => typeof log {
+  let hasLargeEntry = false;
+  return (log, added) => {
+    hasLargeEntry ||= added.some((entry) => bytesOf(entry) > MAX_RETAINED_VALUE_BYTES / MAX_EVENT_FEED_ENTRIES);
+    return hasLargeEntry ? limitValueBytes(log) : log;
+  };
+}
+
 export const useEventFeedStore = defineStore('feed', () => {
   const tracker = createConnectionLogTracker<EventFeedEntry>(
     MAX_EVENT_FEED_ENTRIES,
     (connectionId, afterSeq) => getBackend().call('feed.history', { connectionId, afterSeq }),
-    limitValueBytes,
+    createValueLimiter(),
   );
   getBackend().on('feed.entries', tracker.addBatch);
   getBackend().onLinkState((link) => link.kind === 'open' && tracker.catchUp());

@@ -29,7 +29,9 @@ test('after a burst, changes are shown on whole seconds, and the first after a q
   requestEvery(100, 25);
   vi.advanceTimersByTime(1_500);
   requestEvery(100, 2);
-  expect(times).toEqual([50, 150, 250, 350, 450, 1_000, 2_000, 3_000, 4_050, 4_150]);
+  vi.advanceTimersByTime(3_000);
+  requestEvery(100, 2);
+  expect(times).toEqual([50, 150, 250, 350, 450, 1_000, 2_000, 3_000, 4_050, 5_000, 7_250, 7_350]);
 });
 
 async function createBusyValue() {

@@ -5,6 +5,8 @@ import type { ColumnMeasurement } from './fit-columns.ts';
 /** A longer content gets no more room. */
 const MAX_CONTENT_PX = 1_200;
 
+const ROWS = '.table-row:not(.table-head)';
+
 function readWidths(rows: Iterable<Element>, columnCount: number): number[] {
   const widths = Array.from({ length: columnCount }, () => 0);
   for (const row of rows)
@@ -17,9 +19,18 @@ function readWidths(rows: Iterable<Element>, columnCount: number): number[] {
   return widths;
 }
 
+/** Returns the length of the longest text in each column. Unlike a measurement, this needs no layout. */
+export function readTextLengths(frame: HTMLElement): number[] {
+  const lengths: number[] = [];
+  for (const row of frame.querySelectorAll(ROWS))
+    for (const [at, cell] of [...row.children].entries())
+      lengths[at] = Math.max(lengths[at] ?? 0, cell.textContent.length);
+  return lengths;
+}
+
 /** Lets every cell take the width of its content, and restores the layout before the browser paints. */
 export function measureColumns(frame: HTMLElement, columnCount: number): ColumnMeasurement[] {
-  const rows = frame.querySelectorAll('.table-row:not(.table-head)');
+  const rows = frame.querySelectorAll(ROWS);
   // Rows that no longer wrap would shorten the page, which would then lose its scroll position.
   const { minHeight } = frame.style;
   frame.style.minHeight = `${frame.offsetHeight}px`;

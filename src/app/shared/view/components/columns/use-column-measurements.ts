@@ -6,7 +6,7 @@
 import { useEventListener, useResizeObserver } from '@vueuse/core';
 import { onActivated, onMounted, onScopeDispose, shallowRef, watch, type Ref } from 'vue';
 import type { ColumnMeasurement } from './fit-columns.ts';
-import { measureColumns } from './measure-columns.ts';
+import { measureColumns, readTextLengths } from './measure-columns.ts';
 
 /** The columns are measured this long after the last scroll event, so that scrolling never waits for them. */
 const SCROLL_PAUSE_MS = 120;
@@ -14,6 +14,9 @@ const SCROLL_PAUSE_MS = 120;
 const PAUSE_FACTOR = 20;
 /** This much pause is waived, so that the few changes after a table appears are measured at once. */
 const WAIVED_PAUSE_MS = 2_000;
+/** After this many measurements without a new width, a text that is no longer than the measured ones can wait. */
+const SETTLED_AFTER_MEASUREMENTS = 3;
+const SETTLED_PAUSE_MS = 10_000;
 
 export interface ColumnMeasurements {
   /** The measurements by the key of the column. There are none until the table has been on the screen. */
@@ -35,6 +38,27 @@ function readRoom(top: HTMLElement | null): number {
   return Math.floor(top.clientWidth - parseFloat(getComputedStyle(top.firstElementChild).paddingInlineEnd) - 1);
 }
 
+/** Recognizes a live table whose changes, such as new times and counts, no longer widen its columns. */
+class SettledColumns {
+  #textLengths: readonly number[] = [];
+  #unchangedCount = 0;
+  #measuredAtMs = -Infinity;
+
+  onMeasured(frame: HTMLElement, hasNewWidths: boolean): void {
+    const earlier = hasNewWidths ? [] : this.#textLengths;
+    this.#textLengths = readTextLengths(frame).map((length, at) => Math.max(length, earlier[at] ?? 0));
+    this.#unchangedCount = hasNewWidths ? 0 : this.#unchangedCount + 1;
+    this.#measuredAtMs = performance.now();
+  }
+
+  /** Returns the time until which the next measurement can wait. */
+  getPausedUntilMs(frame: HTMLElement | null): number {
+    if (frame === null || this.#unchangedCount < SETTLED_AFTER_MEASUREMENTS) return -Infinity;
+    const hasLongerText = readTextLengths(frame).some((length, at) => length > (this.#textLengths[at] ?? 0));
+    return hasLongerText ? -Infinity : this.#measuredAtMs + SETTLED_PAUSE_MS;
+  }
+}
+
 /** @param top The element around the row of headings. */
 export function useColumnMeasurements(
   frame: Readonly<Ref<HTMLElement | null>>,
@@ -43,6 +67,7 @@ export function useColumnMeasurements(
 ): ColumnMeasurements {
   const byKey = shallowRef<ReadonlyMap<string, ColumnMeasurement>>(new Map());
   const roomPx = shallowRef<number>(0);
+  const settled = new SettledColumns();
   let isOutdated = true;
   let startsOver = false;
   let pausedUntilMs = -Infinity;
@@ -50,12 +75,14 @@ export function useColumnMeasurements(
   let timer: ReturnType<typeof setTimeout> | undefined;
   let frameRequest = 0;
 
-  // Until the next measurement, further changes need not be recorded.
   const changes = new MutationObserver(() => {
-    changes.disconnect();
     isOutdated = true;
     updateAfterPause();
   });
+
+  function observeChanges(): void {
+    if (frame.value !== null) changes.observe(frame.value, { childList: true, characterData: true, subtree: true });
+  }
 
   function update(): void {
     const room = readRoom(top.value);
@@ -68,17 +95,26 @@ export function useColumnMeasurements(
     const earlier = startsOver ? undefined : byKey.value;
     const measured = measureColumns(frame.value, keys.length);
     const next = measured.map((each, at) => [keys[at] ?? '', takeWider(each, earlier?.get(keys[at] ?? ''))] as const);
-    if (JSON.stringify(next) !== JSON.stringify([...byKey.value])) byKey.value = new Map(next);
+    const hasNewWidths = JSON.stringify(next) !== JSON.stringify([...byKey.value]);
+    if (hasNewWidths) byKey.value = new Map(next);
+    settled.onMeasured(frame.value, hasNewWidths);
 
     isOutdated = false;
-    changes.observe(frame.value, { childList: true, characterData: true, subtree: true });
+    observeChanges();
     startsOver = measured.every(({ contentPx }) => contentPx === 0);
     pausedUntilMs = Math.max(pausedUntilMs, startMs - WAIVED_PAUSE_MS) + PAUSE_FACTOR * (performance.now() - startMs);
   }
 
   function updateAfterPause(): void {
     clearTimeout(timer);
-    const waitMs = Math.max(pausedUntilMs, scrolledAtMs + SCROLL_PAUSE_MS) - performance.now();
+    let waitMs = Math.max(pausedUntilMs, scrolledAtMs + SCROLL_PAUSE_MS) - performance.now();
+    if (waitMs > 0) changes.disconnect();
+    else {
+      // A settled table keeps watching for a longer text.
+      observeChanges();
+      waitMs = settled.getPausedUntilMs(frame.value) - performance.now();
+    }
+
     if (waitMs > 0) timer = setTimeout(updateAfterPause, waitMs);
     else update();
   }
