@@ -128,6 +128,33 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
     expect(lines.join()).not.toContain('hunter2');
   });
 
+  test('a live table stops measuring rows like the earlier ones, but makes room for a longer text', async () => {
+    const { page } = window;
+    await window.kazoo.run("zk.create('/live/c-0', b'1', makepath=True)");
+    await navigateToNode(page, '/live');
+    async function addChild(name: string): Promise<Locator> {
+      await window.kazoo.run(`zk.create('/live/${name}', b'1')`);
+      const row = page.getByRole('option', { name: new RegExp(`^${name}`) });
+      await row.getByText('1 B').waitFor();
+      return row;
+    }
+    for (const name of ['c-1', 'c-2', 'c-3', 'c-4']) await addChild(name);
+
+    const measurements = await page.locator('[data-table=children]').evaluateHandle((table) => {
+      const seen = { count: 0 };
+      new MutationObserver(() => seen.count++).observe(table, { attributeFilter: ['data-measuring'] });
+      return seen;
+    });
+    for (const name of ['c-5', 'c-6', 'c-7']) await addChild(name);
+    const settledCount = await measurements.evaluate(({ count }) => count);
+    expect(settledCount).toBeLessThan(2);
+
+    await addChild('a-name-that-is-much-longer-than-the-others');
+    await expect
+      .poll(() => measurements.evaluate(({ count }) => count), { timeout: 3_000 })
+      .toBeGreaterThan(settledCount);
+  });
+
   test("the znode's menu has the everyday commands at the top, and groups the others", async () => {
     const { page } = window;
     await getTreeRow(page, SETTINGS_PATH).click({ button: 'right' });

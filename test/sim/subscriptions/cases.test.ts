@@ -227,6 +227,25 @@ describe('the load on the server', () => {
     }
   });
 
+  test('is one read a second for a value that keeps changing, which is never marked as stale', async () => {
+    const { world, editor } = await startWithEditor();
+    const statuses = new Set<string>();
+    const requests = await world.recordRequests(async () => {
+      for (let n = 1; n <= 100; n++) {
+        await world.set('/a', `value ${n}`);
+        await world.advance(100);
+        statuses.add(editor.data.status.value);
+      }
+    });
+    expect(requests.filter((request) => request === 'getData /a').length).toBeLessThan(20);
+    expect([...statuses]).toEqual(['live']);
+
+    await world.advance(3_000);
+    expect(editor.getText()).toBe('value 100');
+    await world.set('/a', 'after a pause');
+    expect(editor.getText()).toBe('after a pause');
+  });
+
   test('is shared by all child lists that keep changing', async () => {
     const parents = listPaths('', 10);
     const world = await SubscriptionWorld.start(parents);

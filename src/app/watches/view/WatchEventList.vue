@@ -147,6 +147,7 @@ watch(
           />
           <WatchEventDetail
             v-if="isExpanded(item)"
+            :key="item.seq"
             :entry="item"
             @resize="isExpanded(item) && detailHeights.set(item.seq, $event)"
             @open="open(item)"

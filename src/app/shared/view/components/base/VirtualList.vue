@@ -6,12 +6,14 @@
  */
 import { computed, nextTick, renderSlot, useId, useTemplateRef, watch, type Slots } from 'vue';
 import { useVirtualRows } from '../../base/virtual-rows.ts';
+import { recycleKeys, type RowKey } from './recycled-keys.ts';
 
 const {
   count,
   rowPx,
   itemOf,
   keyOf = undefined,
+  recyclesRows,
   active,
   role,
   steers = true,
@@ -27,6 +29,8 @@ const {
    * reused for other rows, and the list element has the focus.
    */
   keyOf?: ((item: Item) => string | number) | undefined;
+  /** Whether a new item may take over the element, and thus any state, of one that has left. It needs `keyOf`. */
+  recyclesRows?: boolean | undefined;
   /** The index of the active row, or -1 if there is none. */
   active: number;
   label: string;
@@ -73,7 +77,15 @@ const elementPoolSize = computed<number>((previous = 32) => {
   const { first, end } = rowWindow.range.value;
   return Math.max(previous, 8 * Math.ceil((end - first) / 8));
 });
-const keyFor = (item: Item, at: number): string | number => keyOf?.(item) ?? at % elementPoolSize.value;
+const recycledKeys = computed<ReadonlyMap<RowKey, number>>((previous = new Map()) =>
+  recycleKeys(keyOf && recyclesRows ? rows.value.map(({ item }) => keyOf(item)) : [], previous),
+);
+
+function keyFor(item: Item, at: number): RowKey {
+  if (keyOf === undefined) return at % elementPoolSize.value;
+  return recycledKeys.value.get(keyOf(item)) ?? keyOf(item);
+}
+
 const heightOf = (at: number): number => (typeof rowPx === 'number' ? rowPx : rowPx(at));
 /** Without the word, this could equal the `useId` of an async component, such as `v-20-8`. */
 const idOf = (at: number): string => `${listId}-row-${at}`;

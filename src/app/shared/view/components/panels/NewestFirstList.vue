@@ -93,6 +93,7 @@ function onShown(first: number, last: number): void {
       :row-px="heightAt"
       :item-of="itemAt"
       :key-of="idOf"
+      recycles-rows
       :active="active"
       :label="label"
       @activate="(at) => (activeId = idOf(itemAt(at)))"
