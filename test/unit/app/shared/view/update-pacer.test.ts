@@ -35,7 +35,9 @@ test('after a burst, changes are shown on whole seconds, and the first after a q
 });
 
 async function createBusyValue() {
-  const [source, key, isShown] = [ref(0), ref('a'), ref(true)];
+  const source = ref(0);
+  const key = ref('a');
+  const isShown = ref(true);
   const scope = effectScope();
   onTestFinished(() => scope.stop());
   const shown = scope.run(() =>
