@@ -58,6 +58,8 @@ export interface ValueDetails {
   /** Whether the layout, the comments, the order of keys or the encoding differ. */
   readonly formattingDiffers?: true | undefined;
   readonly wholeValueReason?: WholeValueReason | undefined;
+  /** Set instead of all else if a review lists the settings only on request. No mark applies to such a value. */
+  readonly isDeferred?: true | undefined;
   /** Only a review has it, and it is never empty. */
   readonly marked?: MarkedChange[] | undefined;
   /** The differing lines of other values. */

@@ -1,9 +1,9 @@
-<script setup lang="ts" generic="Row extends { readonly path: string }">
+<script setup lang="ts" generic="Row extends { readonly id: string; readonly path: string }">
 /**
  * A list of differences with a checkbox and a path in each row. The parent declares the other columns. Only a checkbox or
  * Space checks a row, and Shift with a click, Space or an arrow key extends the range.
  */
-import { computed } from 'vue';
+import { computed, watch } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import { listNeighbours } from '../../shared/view/base/distinct-name-part.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -72,6 +72,24 @@ let rangeStart: number | null = null;
 const rowAt = (at: number): Row => rows[at] as Row;
 const listRange = (from: number, to: number) => rows.slice(Math.min(from, to), Math.max(from, to) + 1);
 const getShownPath = ({ path }: Row): string => path || root;
+
+const countZnodes = (listed: readonly Row[]): number => new Set(listed.map(({ path }) => path)).size;
+
+// Znodes get their parts while the list is in use, which must not move the cursor or a range to another row.
+watch(
+  () => rows,
+  (now, before) => {
+    if (now.length <= before.length || countZnodes(now) !== countZnodes(before)) return;
+
+    const follow = (at: number): number => {
+      const found = now.findIndex(({ id }) => id === before[at]?.id);
+      return found === -1 ? at : found;
+    };
+    active.value = follow(active.value);
+    anchor = follow(anchor);
+    rangeStart &&= follow(rangeStart);
+  },
+);
 
 const getCheckState = (row?: Row) => (row === undefined ? checkState.value : checkStateOf?.(row));
 

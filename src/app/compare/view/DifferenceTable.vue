@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The rows of `DifferenceView`, each with its notes and a summary of both values. */
-import { computed, shallowRef } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
 import { escapeValueForDisplay } from '#core/model/display-escape.ts';
 import { canCheckDifference } from './difference-selection.ts';
 import type { VirtualTableColumn } from '../../shared/view/components/patterns/table-rows.ts';
@@ -10,7 +10,7 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 import { useCustomFormatsStore } from '../../values/view/stores/custom-formats.ts';
 import TrailingWhitespace from '../../values/view/TrailingWhitespace.vue';
-import { isZnodeRow, type CompareRow } from './compare-rows.ts';
+import { isDeferred, isZnodeRow, type CompareRow } from './compare-rows.ts';
 import { listValueOrigins, resolveSidePath, type ComparisonSide } from './compare-sides.ts';
 import CompareSideName from './CompareSideName.vue';
 import DifferenceList from './DifferenceList.vue';
@@ -35,7 +35,7 @@ const {
   isInSelectAll?: ((row: CompareRow) => boolean) | undefined;
 }>();
 const active = defineModel<number>('active', { required: true });
-const emit = defineEmits<{ check: [change: TickChange]; open: [row: CompareRow] }>();
+const emit = defineEmits<{ check: [change: TickChange]; open: [row: CompareRow]; shown: [range: readonly [number, number]] }>();
 const { t } = useText();
 const { bytes } = useFormat();
 const app = useAppStore();
@@ -69,8 +69,9 @@ const visibleRange = shallowRef<readonly [number, number]>([0, 12]);
 const summaries = useDifferenceSummaries(
   () => readValues,
   () => sides,
-  () => rows.slice(visibleRange.value[0], visibleRange.value[1] + 1).filter((row) => hasValues(row) && !row.setting),
+  () => rows.slice(visibleRange.value[0], visibleRange.value[1] + 1).filter((row) => hasValues(row) && !row.setting && !isDeferred(row.item)),
 );
+watch(visibleRange, (range) => emit('shown', range));
 
 const getTexts = ({ setting }: CompareRow) => (app.settings.hideSecrets ? setting : (setting?.unmasked ?? setting));
 

@@ -35,7 +35,7 @@ const {
   /** Whether the ticks cannot be changed now. */
   isLocked?: boolean | undefined;
 }>();
-const emit = defineEmits<{ open: [row: CompareRow]; checked: [] }>();
+const emit = defineEmits<{ open: [row: CompareRow]; checked: []; shown: [range: readonly [number, number]] }>();
 defineSlots<{ diff: (props: { row: CompareRow }) => unknown; empty?: () => unknown; footer?: () => unknown }>();
 const { t } = useText();
 
@@ -74,6 +74,7 @@ function check(change: TickChange): void {
         :is-in-select-all="list.isInSelectAll"
         @check="isLocked || check($event)"
         @open="emit('open', $event)"
+        @shown="emit('shown', $event)"
       />
     </template>
     <template #diff>

@@ -55,6 +55,13 @@ const isOneSided = ({ action }: TransferZnodeResult): boolean => action === 'cre
 /** A review has them beside the write that it describes. */
 export const getValueDetails = (item: TransferZnodeResult) => item.review?.values ?? item;
 
+/** Whether a review has not yet listed the settings of the znode. */
+export const isDeferred = (item: TransferZnodeResult): boolean => getValueDetails(item).isDeferred === true;
+
+/** Returns the path of a part's znode, or null for the ID of a znode's own row. */
+export const getPathOfPart = (id: string): string | null =>
+  id.includes(ID_SEPARATOR) ? id.slice(0, id.indexOf(ID_SEPARATOR)) : null;
+
 function createRow(item: TransferZnodeResult, kind: CompareRow['kind'], fields: Partial<CompareRow> = {}): CompareRow {
   const { path, differences } = item;
   const { isExpected = false, setting } = fields;

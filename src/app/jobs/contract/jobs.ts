@@ -16,7 +16,7 @@ import { CounterSummarySchema } from './counters.ts';
 import { ConfigFileChoiceSchema } from './export-files.ts';
 import { LocalFileChangesSchema } from './local-files.ts';
 import { valueDetailFields } from './value-details.ts';
-import { CopiedSettings, NewAclAnswers, PreviewedWriteSchema, ReviewSelection } from './review.ts';
+import { CopiedSettings, NewAclAnswers, PreviewedWriteSchema, ReviewSelection, MAX_SETTINGS_PATHS, ValueDetailsSchema } from './review.ts';
 import {
   AclSchema,
   CountSchema,
@@ -405,6 +405,12 @@ export const transferCommands = {
       count: v.pipe(CountSchema, v.maxValue(1_000)),
     }),
     v.object({ items: v.array(TransferZnodeResult), total: CountSchema, cutAt: v.optional(CountSchema) }),
+  ),
+  /** Lists the settings of a review's rows that have `isDeferred`, in the order of `paths`, as its dry run found them. */
+  'jobs.settings': defineCommand(
+    'read',
+    v.object({ jobId: v.string(), paths: v.pipe(v.array(v.string()), v.maxLength(MAX_SETTINGS_PATHS)) }),
+    v.array(ValueDetailsSchema),
   ),
   /**
    * Reads the current state of one znode on both sides of a comparison. For a preview, `a` is the source and `b` is the

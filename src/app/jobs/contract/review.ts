@@ -6,6 +6,10 @@ import { valueDetailFields } from './value-details.ts';
 
 /** The maximum number of differences that a review lists. */
 export const MAX_REVIEW_ROWS = 100_000;
+/** The maximum number of rows whose settings one call lists. */
+export const MAX_SETTINGS_PATHS = 1_000;
+
+export const ValueDetailsSchema = v.object(valueDetailFields);
 
 /** See `PreviewedWrite` in src/core/transfer/api.ts. */
 export const PreviewedWriteSchema = v.object({
@@ -17,7 +21,7 @@ export const PreviewedWriteSchema = v.object({
   isModeUnknown: v.optional(v.boolean()),
   hasDefaultAcl: v.optional(v.boolean()),
   aclChoice: v.optional(v.picklist(['parent', 'source', 'stated', 'unstated'])),
-  values: v.optional(v.object(valueDetailFields)),
+  values: v.optional(ValueDetailsSchema),
   versions: valueDetailFields.versions,
 });
 

@@ -25,6 +25,7 @@ export const valueDetailFields = {
   settings: v.optional(v.array(ListedSettingSchema)),
   formattingDiffers: v.optional(v.literal(true)),
   wholeValueReason: v.optional(v.picklist(WHOLE_VALUE_REASONS)),
+  isDeferred: v.optional(v.literal(true)),
   marked: v.optional(v.array(MarkedChangeSchema)),
   /** See `ZnodeVersions` in src/core/transfer/api.ts. */
   versions: v.optional(v.object({ a: v.string(), b: v.string() })),

@@ -4,6 +4,7 @@ import type { CommandHandlersFor } from '../../shared/service/context.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { TimeSlicer } from '#core/tasks/time-slicer.ts';
 import type { NodeSourceRegistry } from '../../sources/service/source-registry.ts';
 import { FileZnodeReader } from './file-znode-reader.ts';
 import { readZnodeFromBothJobSides } from './node-difference.ts';
@@ -21,6 +22,7 @@ type JobCommandName =
   | 'jobs.openPlan'
   | 'jobs.list'
   | 'jobs.items'
+  | 'jobs.settings'
   | 'jobs.difference'
   | 'jobs.control'
   | 'jobs.setRate'
@@ -60,6 +62,8 @@ export function createJobHandlers(
     },
     'jobs.list': () => service.list(),
     'jobs.items': ({ jobId, actions, from, count, order }) => service.items(jobId, actions, from, count, order),
+    'jobs.settings': async ({ jobId, paths }, { signal }) =>
+      new TimeSlicer(ports.clock, signal).run((await service.getDeferredSettings(jobId)).list(paths)),
     'jobs.difference': async ({ jobId, path, copied }, { signal }) =>
       readZnodeFromBothJobSides(
         { connections, files, fileZnodes, opened: sources.files, clock: ports.clock, plans: service.plans },

@@ -28,7 +28,6 @@ import { toFailure } from '../../shared/service/failure.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import type { UserNotificationService } from '../../shared/service/shell/notices.ts';
 import type { Task, TaskGroup, TaskManager } from '../../shared/service/shell/tasks.ts';
-import { createMarkComparer } from './review-comparer.ts';
 import type { CreateDryRunFn } from './review-plans.ts';
 import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobProgress } from '#core/transfer/api.ts';
 import {
@@ -37,6 +36,7 @@ import {
   reopenJobConnections,
   createJobWriteCheck,
 } from './job-connections.ts';
+import { DeferredSettings } from './deferred-settings.ts';
 import { createEventFeedEntriesForJob, describeJob } from './job-feed.ts';
 import { TransferJobItemList } from './job-items.ts';
 import { listJournalOperations, listUndoneJobIds, mayEndByUndo } from './job-journal.ts';
@@ -50,6 +50,7 @@ import {
   toJobOptions,
   toStoredWork,
   type JobSpecConversionDeps,
+  type ReviewInput,
 } from './job-work.ts';
 import type { ChangeWriter } from '../../writes/service/change-writer.ts';
 import type { JournaledJob } from '../../writes/service/journaled-job.ts';
@@ -90,6 +91,8 @@ interface JobEntry {
   /** Throws if the job's writes would be refused now. It is set while a job that writes is running or paused. */
   checkWrites?: (() => void) | undefined;
   readonly items: TransferJobItemList;
+  /** Only a dry run has them. */
+  readonly deferredSettings?: DeferredSettings | undefined;
   /** Whether the job ran before the app was restarted, and its per-znode results are not loaded from disk yet. */
   itemsOnDisk: boolean;
   job: JournaledJob['handle'] | null;
@@ -167,16 +170,15 @@ export class JobService {
     const info = createJobStartInfo(this.#deps, work, true, null);
     const spec = await this.#toEngineSpec(work, false, info);
     const deps = { clock, tools: transfer.tools, log: null, before: null, onItems, onProgress: () => undefined };
-    const compareValues = await createMarkComparer(this.#engineDeps, work);
     // The new plan does not refer to one that the review follows.
     const unplanned = { savedPlan: undefined, keepIgnored: undefined };
-    const recorded = spec.kind === 'write' ? { ...spec, ...unplanned, recorder, compareValues } : spec;
+    const recorded = spec.kind === 'write' ? { ...spec, ...unplanned, recorder } : spec;
     return this.#deps.createJob(recorded, toJobOptions(work, info), deps);
   }
 
-  async #toEngineSpec(work: TransferJobSpec, isResume: boolean, job: InitialJobFields, selection?: ReviewSelection) {
+  async #toEngineSpec(work: TransferJobSpec, isResume: boolean, job: InitialJobFields, review: ReviewInput = {}) {
     const { ports, connections } = this.#deps;
-    const spec = await toTransferEngineJobSpec(this.#engineDeps, work, isResume, job, selection);
+    const spec = await toTransferEngineJobSpec(this.#engineDeps, work, isResume, job, review);
     const profileId = work.kind === 'write' ? connections.get(work.connectionId).profile.id : null;
     return addCustomFormatGuard(spec, profileId, () => loadFormatsAndRunner(ports));
   }
@@ -205,6 +207,11 @@ export class JobService {
       entry.items.add(await this.#store.loadProblemItems(jobId));
     }
     return entry.items.page(actions, from, count, order);
+  }
+
+  /** @throws UsageError UnknownJob. */
+  async getDeferredSettings(jobId: string): Promise<DeferredSettings> {
+    return (await this.#entry(jobId)).deferredSettings ?? new DeferredSettings();
   }
 
   /** @throws UsageError UnknownJob, NotResumable, TooManyJobs, ReadOnlyConnection, UnknownProfile or a target error. */
@@ -269,10 +276,10 @@ export class JobService {
     selection?: ReviewSelection,
   ): Promise<JournaledJob> {
     const { ports, createJob, connections, writer } = this.#deps;
-    const { record } = entry;
+    const { record, deferredSettings } = entry;
     if (!record.dryRun) entry.checkWrites = createJobWriteCheck(this.#deps.connections, work);
     entry.checkWrites?.();
-    const engine = await this.#toEngineSpec(work, isResume, record, selection);
+    const engine = await this.#toEngineSpec(work, isResume, record, { selection, deferredSettings });
     const operations = record.dryRun ? [] : listJournalOperations(connections, work, record.jobId, selection);
     return writer.prepareJob(operations, (before) =>
       createJob(engine, toJobOptions(work, record), {
@@ -403,6 +410,7 @@ export class JobService {
     return {
       record: { ...createJobRecord(info), ...bindJobConnections(this.#deps.connections, info.work) },
       items: new TransferJobItemList(),
+      deferredSettings: info.dryRun ? new DeferredSettings() : undefined,
       itemsOnDisk: false,
       job: null,
     };

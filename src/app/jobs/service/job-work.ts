@@ -28,6 +28,7 @@ import { wrapOutputToIgnorePartialExport } from '#core/transfer/restart-export.t
 import type { OpenFileRegistry } from '../../sources/service/opened-files.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../connections/service/job-sessions.ts';
 import type { OpenPlans } from './open-plans.ts';
+import type { DeferredSettings } from './deferred-settings.ts';
 import { createReviewComparer } from './review-comparer.ts';
 import { createPlanFields } from './review-plans.ts';
 
@@ -152,14 +153,21 @@ export function createLocalDeletionCheck(work: TransferJobSpec): TransferJobDeps
   };
 }
 
+export interface ReviewInput {
+  /** What the job of a review writes. */
+  readonly selection?: ReviewSelection | undefined;
+  /** Where the dry run of a review keeps its values. */
+  readonly deferredSettings?: DeferredSettings | undefined;
+}
+
 async function toEngineReview(
   deps: JobSpecConversionDeps,
   work: TransferJobSpec,
   dryRun: boolean,
-  selection: ReviewSelection | undefined,
+  { selection, deferredSettings }: ReviewInput,
 ) {
   if (!('reviewed' in work) || work.reviewed !== true) return {};
-  if (dryRun) return { review: 'list' as const, compareValues: await createReviewComparer(deps, work) };
+  if (dryRun) return { review: 'list' as const, compareValues: await createReviewComparer(deps, work, deferredSettings) };
   if (selection === undefined) throw new UsageError('NotResumable', jobMessages.selectionLost());
 
   // The job itself looks for marks only in the values that its review has not seen.
@@ -208,7 +216,7 @@ export async function toTransferEngineJobSpec(
   work: TransferJobSpec,
   isResume: boolean,
   { fromName, toName, dryRun }: Pick<TransferJob, 'fromName' | 'toName' | 'dryRun'>,
-  selection?: ReviewSelection,
+  review: ReviewInput,
 ): Promise<JobSpec> {
   const pattern = 'exclude' in work ? work.exclude?.find((each) => !isValidExcludePattern(each)) : undefined;
   if (pattern !== undefined) throw new UsageError('BadOptions', jobMessages.exclusionInvalid({ pattern }));
@@ -229,7 +237,7 @@ export async function toTransferEngineJobSpec(
     each.kind === 'live'
       ? live(each.connectionId, each.path)
       : ((await replayedSide(each)) ?? toFileSide(deps.files, each));
-  const reviewed = await toEngineReview(deps, work, dryRun, selection);
+  const reviewed = await toEngineReview(deps, work, dryRun, review);
   switch (work.kind) {
     case 'export': {
       const from = (await replayedSide(work.from)) ?? (await live(work.connectionId, work.path));

@@ -4,13 +4,15 @@ import { IgnoredFieldMatcher } from '#core/model/ignored-field-matcher.ts';
 import type { IgnoredField } from '#core/model/ignored-fields.ts';
 import { nestMark } from '#core/model/marks.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
+import type { TimeSlicedTask } from '#core/tasks/time-slicer.ts';
 import { findMarkedChanges } from '#core/transfer/values/marked-changes.ts';
-import type { ValueComparer } from '#core/transfer/values/ports.ts';
+import type { ComparedValues, ValueComparer } from '#core/transfer/values/ports.ts';
 import { createRowComparer, type MarkRules } from '#core/transfer/values/value-comparers.ts';
 import type { ComparedSubtree } from '../../compare/contract/expected-differences.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
 import { getTransferJobKind, type ReviewableJobSpec } from '../contract/jobs.ts';
+import type { DeferredSettings } from './deferred-settings.ts';
 
 interface ReviewComparerDeps {
   readonly hooks: AppLifecycleHooks;
@@ -58,20 +60,26 @@ async function loadMarkRules(
   };
 }
 
-export const createReviewComparer = async (deps: ReviewComparerDeps, work: ReviewableJobSpec): Promise<ValueComparer> =>
-  createRowComparer(await loadMarkRules(deps, work));
-
-/** Creates the comparer of a dry run whose rows are not shown. It parses only the values that have a mark. */
-export async function createMarkComparer(deps: ReviewComparerDeps, work: ReviewableJobSpec): Promise<ValueComparer> {
+/**
+ * Creates a comparer that lists the settings of each value that a mark may cover. Those of the other values go to
+ * `deferred`. A job whose rows are not shown has none, and does not parse them.
+ */
+export async function createReviewComparer(
+  deps: ReviewComparerDeps,
+  work: ReviewableJobSpec,
+  deferred?: DeferredSettings,
+): Promise<ValueComparer> {
   const rules = await loadMarkRules(deps, work);
   const compare = createRowComparer(rules);
+  const compareUnmarked = deferred?.defer(compare);
 
   return function* compareIfMarked(values) {
-    const marks = rules?.marks;
-    const isListed = marks !== undefined && marks.listAll(values.path).length > 0;
-    if (isListed) return yield* compare(values);
-
-    const marked = marks === undefined ? [] : yield* findMarkedChanges(marks, values, undefined, () => false);
-    return marked.length === 0 ? {} : { marked };
+    if (rules !== undefined && (yield* mayBeMarked(rules, values))) return yield* compare(values);
+    return compareUnmarked === undefined ? {} : yield* compareUnmarked(values);
   };
+}
+
+function* mayBeMarked({ marks }: MarkRules, values: ComparedValues): TimeSlicedTask<boolean> {
+  if (marks.listAll(values.path).length > 0) return true;
+  return (yield* findMarkedChanges(marks, values, undefined, () => false)).length > 0;
 }

@@ -56,7 +56,7 @@ export function describeForReview(context: ReviewContext, step: ZnodeStep): Resu
 
   const target = asNodeRecord(step.target);
   const values = changesValue(step.refusedAction ?? step.action, step) ? step.findings.values : undefined;
-  const needsVersions = context.listsVersions ?? values?.settings;
+  const needsVersions = context.listsVersions ?? values?.settings ?? values?.isDeferred;
   // A saved plan is tied to the old values that it lists, and a move must find its copies unchanged.
   const mayOverwrite = context.kind === 'write' && context.savedPlan === undefined;
   const overwriteToken = mayOverwrite ? computeOverwriteToken(context.run.deps.tools, step) : null;

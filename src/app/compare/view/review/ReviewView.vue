@@ -17,6 +17,7 @@ import ConnectionBadge from '#app/connections/view/ConnectionBadge.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
+import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';
 import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -54,6 +55,7 @@ const work = computed(() => request.work);
 const state = useReviewPreview(() => work.value);
 const { listing, list, sides, planning, runningJob, isLoading } = state;
 const { pathFilter } = list;
+const { shownRange, isFiltering, failure: settingsFailure } = state.deferredSettings;
 const applying = useReviewApply({
   ...state,
   request: () => request,
@@ -141,7 +143,7 @@ function goBack(): void {
       :label="formatReviewTitle(work, formatZnodePath)"
       :title="isLoading ? t('jobReview.comparing') : undefined"
       :waiting="isLoading"
-      :failure="state.failure.value"
+      :failure="state.failure.value ?? settingsFailure"
       :failed="t('jobReview.failed')"
       :refresh="state.refresh"
     >
@@ -178,12 +180,13 @@ function goBack(): void {
         class="fills"
         table-id="review"
         :list="list"
-        :hides-rows="!shown"
+        :hides-rows="!shown || isFiltering"
         :sides="sides"
         :notes="columns"
         :read-values="readValues"
         :is-locked="busy"
         @checked="applying.failure.value = null"
+        @shown="shownRange = $event"
       >
         <template #diff="{ row }">
           <NewAclNote
@@ -201,6 +204,7 @@ function goBack(): void {
         </template>
         <template #empty>
           <JobProgress v-if="runningJob && !shown" :job="runningJob" />
+          <template v-else-if="isFiltering"><LoadingIndicator v-if="!settingsFailure" /></template>
           <EmptyState
             v-else-if="shown?.shownRows.length"
             compact

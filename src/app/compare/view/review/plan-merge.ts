@@ -38,6 +38,8 @@ export const toKey = (value: unknown): string =>
   JSON.stringify(value, (_key, field: unknown) => (typeof field === 'bigint' ? String(field) : field));
 
 const isEqual = (a: unknown, b: unknown): boolean => toKey(a) === toKey(b);
+/** Whether a plan defers the settings of a row depends on its other rows. The token stands for them. */
+const toComparedRow = ({ review, ...row }: ReviewRow) => ({ ...row, ...review, values: review?.values?.marked });
 const indexSelection = (work: WriteJobSpec) => new Map(work.only?.map((znode) => [znode.path, znode]));
 
 function listAncestors(path: string): string[] {
@@ -180,7 +182,7 @@ export function mergePlans(
   const replaced = new Set(before?.work.only?.map(({ path }) => path));
   const replacedRows = kept.rows.filter(({ path }) => replaced.has(path));
   // Otherwise another client has changed one of these znodes, or it depends on one that was not planned.
-  if (!isEqual(replacedRows, before?.rows ?? []) || !isLocalChange(kept, plans)) return null;
+  if (!isEqual(replacedRows.map(toComparedRow), before?.rows.map(toComparedRow) ?? []) || !isLocalChange(kept, plans)) return null;
 
   const rows = [...kept.rows.filter(({ path }) => !replaced.has(path)), ...(after?.rows ?? [])];
   rows.sort((a, b) => compareInTraversalOrder(a.path, b.path));
@@ -204,7 +206,7 @@ export function mergePlans(
 /** Whether a whole plan has the writes of the merged plan that the user has seen, and no other warning. */
 export function isAsShown(whole: SelectionPreview, shown: SelectionPreview): boolean {
   const summarize = ({ rows, job }: SelectionPreview) => ({
-    rows,
+    rows: rows.map(toComparedRow),
     state: job.state,
     warnings: (job.warnings ?? []).map(({ kind, count }) => [kind, count]),
     hazards: job.hazards ?? [],

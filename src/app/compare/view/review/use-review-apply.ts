@@ -17,6 +17,7 @@ import {
   type ReviewRow,
   type ReviewSettings,
 } from './review-selection.ts';
+import type { useDeferredSettings } from './use-deferred-settings.ts';
 import { isUndoable } from './review-text.ts';
 import type { ReviewRequest } from '#app/jobs/view/stores/reviews.ts';
 import type { FinishedPreview, SelectionPlan } from './use-selection-plan.ts';
@@ -39,6 +40,7 @@ interface PreviewState {
   /** Finds out what has changed after a refusal, and keeps the ticks of the rows that can be written anyway. */
   readonly recheck: () => Promise<void>;
   readonly onStarted: () => void;
+  readonly deferredSettings?: Pick<ReturnType<typeof useDeferredSettings>, 'hasDeferred' | 'listAll'>;
 }
 
 type SelectionSummary = ReturnType<typeof useSelectionSummary>;
@@ -213,8 +215,14 @@ export function useReviewApply(state: PreviewState) {
     if (isAsShown) await start(false);
   }
 
+  /** "Write anyway" copies only the settings that differed, so that it keeps another client's changes to the others. */
+  async function listSettingsAndStart(): Promise<void> {
+    if (canStart() && (await attempt(() => state.deferredSettings?.listAll()))) await start(false);
+  }
+
   async function start(isConfirmed: boolean): Promise<void> {
     if (state.planning.isMerged.value) return verifyAndStart();
+    if (writesAnyway && state.deferredSettings?.hasDeferred.value) return listSettingsAndStart();
 
     const preview = state.preview.value;
     const settings = summary.settings.value;

@@ -8,12 +8,13 @@ import { nextTask } from '#app/shared/view/base/time-slicing.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
-import { listLeaves, type CompareRow } from '../compare-rows.ts';
+import { getPathOfPart, isDeferred, listLeaves, type CompareRow } from '../compare-rows.ts';
 import { checksOnlyParts, planZnodeCopy, type TickChange } from '../row-selection.ts';
 import { shouldFoldAcls } from '../compare-sides.ts';
 import { useDifferenceRows, type DifferenceRows } from '../use-difference-rows.ts';
 import { findBusyRows, findChangedRows, listShownRows, preselectRows, type ReviewRow } from './review-selection.ts';
 import { describeReviewSides } from './review-text.ts';
+import { addSettings, loadSettings, ROWS_PER_LOAD, useDeferredSettings } from './use-deferred-settings.ts';
 import { runPreview, useSelectionPlan, type FinishedPreview } from './use-selection-plan.ts';
 
 /** A longer list first appears in several tasks, so that it does not block the window. */
@@ -63,6 +64,23 @@ function omitUntickedBusyRows(paths: Set<string>, list: DifferenceRows, next: Fi
   return paths.difference(findBusyRows(next.rows, last.rows).difference(list.selected.value));
 }
 
+const sortShownRows = ({ rows, work }: FinishedPreview): ReviewRow[] =>
+  listShownRows(rows, work.kind).toSorted((a, b) => comparePathsNaturally(a.path, b.path));
+
+/**
+ * Loads the settings without which the ticks would mean something else: those of the znodes that differ in more than
+ * their data, and those of the paths from `listPaths`. The user can change the latter in the meantime.
+ */
+async function addNeededSettings(preview: FinishedPreview, listPaths: () => Iterable<string | null>) {
+  for (let { rows } = preview; ; ) {
+    const paths = new Set(listPaths());
+    const needed = rows.filter((row) => isDeferred(row) && (paths.has(row.path) || row.differences.length > 1));
+    if (needed.length === 0) return { ...preview, rows };
+
+    rows = addSettings(rows, await loadSettings(preview.job.jobId, needed));
+  }
+}
+
 function useListing(getWork: () => ReviewableJobSpec) {
   const listing = shallowRef<ReviewListing | null>(null);
   /** A long list gets its rows and its ticks before `listing` shows it. */
@@ -77,6 +95,7 @@ function useListing(getWork: () => ReviewableJobSpec) {
     keepsZnodesWhole,
     foldsAcl: () => (foldsAcls.value && !keepsZnodesWhole() ? widensAccess : undefined),
   });
+  const deferredSettings = useDeferredSettings(items, list, () => listing.value?.job.jobId);
   /** The IDs of the rows that were ever cleared. */
   const cleared = new Set<string>();
 
@@ -93,8 +112,18 @@ function useListing(getWork: () => ReviewableJobSpec) {
     for (const { id } of znode.parts) if (!ticked.some((leaf) => leaf.id === id)) cleared.add(id);
   }
 
-  async function show(next: FinishedPreview, signal: AbortSignal, isAfterRefusal: boolean): Promise<void> {
-    const folds = await shouldFoldAcls(describeReviewSides(next.work), next.rows);
+  /** A busy row keeps only the ticks of the settings that differed before, so it needs them in both lists. */
+  async function loadFirstSettings(next: FinishedPreview, isAfterRefusal: boolean): Promise<FinishedPreview> {
+    const busy = findBusyRows(isAfterRefusal ? next.rows : [], items.value);
+    await deferredSettings.listSettings(items.value.filter(({ path }) => busy.has(path)));
+
+    const top = sortShownRows(next).slice(0, ROWS_PER_LOAD).map(({ path }) => path);
+    return addNeededSettings(next, () => [...top, ...busy, ...cleared.values().map(getPathOfPart)]);
+  }
+
+  async function show(preview: FinishedPreview, signal: AbortSignal, isAfterRefusal: boolean): Promise<void> {
+    const folds = await shouldFoldAcls(describeReviewSides(preview.work), preview.rows);
+    const next = await loadFirstSettings(preview, isAfterRefusal);
     if (signal.aborted) return;
 
     const planId = getPlanId(next.work);
@@ -118,9 +147,7 @@ function useListing(getWork: () => ReviewableJobSpec) {
     if (isRefresh) for (const path of [...last.changed, ...altered]) cleared.add(path);
     const changed = isRefresh ? omitUntickedBusyRows(altered, list, next, last).union(last.changed) : new Set<string>();
 
-    const shownRows = listShownRows(next.rows, next.work.kind).toSorted((a, b) =>
-      comparePathsNaturally(a.path, b.path),
-    );
+    const shownRows = sortShownRows(next);
     if (pauses) await nextTask();
     if (signal.aborted) return;
 
@@ -148,7 +175,7 @@ function useListing(getWork: () => ReviewableJobSpec) {
     }
   }
 
-  return { listing, sides, list: { ...list, check }, show };
+  return { listing, sides, list: { ...list, check }, show, deferredSettings };
 }
 
 /** The listing is already the plan of whole znodes. Only those with some unchecked rows need a plan of their own. */
@@ -197,7 +224,7 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
   const onScreen = useIsOnScreen();
   const jobId = ref<string>('');
   const { busy: isLoading, failure, load } = useRequest();
-  const { listing, sides, list, show } = useListing(getWork);
+  const { listing, sides, list, show, deferredSettings } = useListing(getWork);
   const { planning, preview } = usePartialWrites(list, () => listing.value);
   const runningJob = computed(() => (isLoading.value ? jobs.byId.get(jobId.value) : undefined));
 
@@ -221,9 +248,10 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
   const selected = computed(() => new Set(list.selected.value.keys()));
   function isReady(): boolean {
     const isListed = listing.value?.work === getWork() && !isLoading.value && failure.value === null;
+    if (deferredSettings.isFiltering.value) return false;
     return isListed && planning.isReady.value && (planning.plan.value?.job.state ?? 'done') === 'done';
   }
 
   const loading = { runningJob, isLoading, failure, refresh, recheck };
-  return { ...loading, listing, preview, sides, list, planning, selected, isReady };
+  return { ...loading, listing, preview, sides, list, planning, selected, isReady, deferredSettings };
 }

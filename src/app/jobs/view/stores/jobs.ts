@@ -64,6 +64,9 @@ const items = (
 ): Promise<{ items: TransferZnodeResult[]; total: number; cutAt?: number | undefined }> =>
   getBackend().call('jobs.items', { jobId, actions: actions === null ? null : [...actions], from, count, order });
 
+/** Lists the settings that a review has deferred. @throws ApiError if the call fails. */
+const listSettings = (jobId: string, paths: string[]) => getBackend().call('jobs.settings', { jobId, paths });
+
 /**
  * Reads the current state of a znode in both trees of a job, such as the source and the target of a copy.
  *
@@ -261,6 +264,7 @@ export const useJobsStore = defineStore('jobs', () => {
     waitForEnd,
     getLatestState,
     items,
+    listSettings,
     difference,
     control,
     throwIfRefused,
