@@ -134,7 +134,8 @@ export const FORM_HINT = new RegExp(
     .join('|'),
 );
 
-const LOGIN_HINT = /:[^\s"',<:]{0,200}@/;
+/** It starts at the rare `@`, and not at each colon. */
+const LOGIN_HINT = /@(?<=:[^\s"',<:]{0,200}@)/;
 
 /** Most texts lack a pattern's hint, which is faster to search for. */
 const PATTERNS: readonly (readonly [hint: RegExp, pattern: RegExp])[] = [

@@ -4,14 +4,21 @@
  */
 
 import { guessFieldSyntax, isLineOfSeveralPairs } from '../fields/guess-syntax.ts';
-import { listAllFields, splitDottedKey, type FieldEntry, type FieldSyntax, type ScalarField } from '../fields/model.ts';
+import {
+  listAllFields,
+  splitDottedKey,
+  type Field,
+  type FieldEntry,
+  type FieldSyntax,
+  type ScalarField,
+} from '../fields/model.ts';
 import { FIELD_PARSERS } from '../fields/parsers.ts';
 import { findMaskedSpans, isMaskedName } from '../masks.ts';
 import { SECRET_NAME_HINT } from '../secret-names.ts';
 import type { SecretSpan } from '../secrets.ts';
 import { applyTextSplices, type TextSplice } from '../text-splices.ts';
 import { PLACEHOLDER } from './placeholder.ts';
-import { replaceMaskedSpans, type ParsedText } from './replace-spans.ts';
+import { keepsSyntax, listPlaceholders, type ParsedText } from './replace-spans.ts';
 
 /** A string may hold another document, such as JSON in JSON. Below this depth, only its escaped text is searched. */
 const MAX_EMBEDDING_DEPTH = 3;
@@ -37,13 +44,14 @@ export function redactText(text: string, name = '', depth = 0): string | null {
   if (masks.length === 0 && syntax === 'yaml' && !text.includes('\\')) return text;
 
   const original = parse(text, syntax);
-  if (original === null) return replaceMaskedSpans({ text, syntax: null, fields: [] }, masks, 'spans');
+  if (original === null)
+    return applyTextSplices(text, listPlaceholders({ text, syntax: null, fields: [] }, masks, 'spans'));
 
   const decoded = depth < MAX_EMBEDDING_DEPTH ? replaceDecodedSecrets(original, name, depth) : original;
   if (decoded === null) return null;
 
   const hasSameMasks = decoded === original && !(syntax === 'yaml' && text.includes('&'));
-  return replaceMasks(decoded, hasSameMasks ? masks : findMasks(decoded, name))?.text ?? null;
+  return replaceMasks(decoded, hasSameMasks ? masks : findMasks(decoded, name));
 }
 
 /** The masks only estimate where an anchored value ends, so they follow only the aliases in strings and comments. */
@@ -56,16 +64,23 @@ function findMasks({ text, fields }: ParsedText, name: string): SecretSpan[] {
 const reparse = (parsed: ParsedText, text: string): ParsedText | null =>
   text === parsed.text ? parsed : parsed.syntax && parse(text, parsed.syntax);
 
-const replaceMasks = (parsed: ParsedText, masks: readonly SecretSpan[]): ParsedText | null =>
-  reparse(parsed, replaceMaskedSpans(parsed, masks, 'spans')) ??
-  reparse(parsed, replaceMaskedSpans(parsed, masks, 'scalars'));
+/** Returns null if the text would no longer parse. */
+function replaceMasks(parsed: ParsedText, masks: readonly SecretSpan[]): string | null {
+  for (const extent of ['spans', 'scalars'] as const) {
+    const splices = listPlaceholders(parsed, masks, extent);
+    const text = applyTextSplices(parsed.text, splices);
+    if (keepsSyntax(parsed, splices) || reparse(parsed, text) !== null) return text;
+  }
+  return null;
+}
 
 function replaceDecodedSecrets(original: ParsedText, name: string, depth: number): ParsedText | null {
   const splices = listDecodedSecrets(original, depth);
   if (splices.length === 0) return original;
 
   // The other masks come first, because a splice may remove what identifies them, such as a PEM key's first line.
-  const masked = replaceMasks(original, excludeSpliced(findMasks(original, name), splices));
+  const text = replaceMasks(original, excludeSpliced(findMasks(original, name), splices));
+  const masked = text === null ? null : reparse(original, text);
   if (masked === null) return null;
 
   const remaining = masked === original ? splices : listDecodedSecrets(masked, depth);
@@ -87,9 +102,11 @@ function listDecodedSecrets({ text, syntax, fields }: ParsedText, depth: number)
   const entries = hasEntries ? fields.flatMap((field) => (field.kind === 'map' ? field.entries : [])) : [];
   const secrets = new Set(entries.filter(isSecretEntry).map(({ value }) => value));
 
-  return fields.flatMap((field) => {
-    if (field.kind !== 'scalar' || !(secrets.has(field) || isEscaped(text, syntax, field))) return [];
+  const hasEscapes = ESCAPE.test(text);
+  const mayHideSecret = (field: Field): field is ScalarField =>
+    field.kind === 'scalar' && (secrets.has(field) || (hasEscapes && isEscaped(text, syntax, field)));
 
+  return fields.filter(mayHideSecret).flatMap((field) => {
     const value = (secrets.has(field) ? null : redactText(field.value, '', depth + 1)) ?? PLACEHOLDER;
     return value === field.value ? [] : { ...field.range, text: formatScalar(value, syntax, field) };
   });

@@ -1,10 +1,10 @@
-/** Writes a placeholder over each masked range of a text, in the form that the field at that position needs. */
+/** Finds the placeholder for each masked range of a text, in the form that the field at that position needs. */
 
-import { listAllFields, type Field, type FieldSyntax } from '../fields/model.ts';
+import { listAllFields, type Field, type FieldSyntax, type ScalarField } from '../fields/model.ts';
 import { findMatches } from '../inline-secrets.ts';
 import { trimSpan } from '../secret-spans.ts';
 import { mergeSpans, type SecretSpan } from '../secrets.ts';
-import { applyTextSplices } from '../text-splices.ts';
+import type { TextSplice } from '../text-splices.ts';
 import { PLACEHOLDER } from './placeholder.ts';
 
 export interface ParsedText {
@@ -18,15 +18,17 @@ export interface ParsedText {
 const QUOTED_PLACEHOLDER = `"${PLACEHOLDER}"`;
 /** Matches a YAML anchor, such as `&password `. */
 const ANCHOR = /^&(\S+)\s*/;
+/** Matches what a splice could cut in two: an escape, a doubled quote, a line break, or Maven's `@name@`. */
+const SYNTAX_IN_SCALAR = /[\\'\r\n]|^@/;
 /** Captures the text of an XML comment. */
 const XML_COMMENT = /<!--([^]*?)(?:-->|$)/dg;
 
 /** @param extent `scalars` replaces each scalar or XML comment that a mask touches, for a mask that ends in markup. */
-export function replaceMaskedSpans(
+export function listPlaceholders(
   parsed: ParsedText,
   masks: readonly SecretSpan[],
   extent: 'spans' | 'scalars',
-): string {
+): TextSplice[] {
   const { text, syntax, fields } = parsed;
   const enclosed = new Map(fields.filter((field) => isEnclosed(field, syntax)).map((each) => [each.range.start, each]));
 
@@ -37,11 +39,32 @@ export function replaceMaskedSpans(
     end: Math.max(end, enclosed.get(start)?.range.end ?? end),
   }));
 
-  const splices = mergeSpans(widened).map((span) => {
+  return mergeSpans(widened).map((span) => {
     const isComment = syntax === 'yaml' && /^\s#/.test(text.slice(span.start - 1, span.start + 1));
     return { ...span, text: isComment ? `# ${PLACEHOLDER}` : formatPlaceholder(enclosed.get(span.start)) };
   });
-  return applyTextSplices(text, splices);
+}
+
+/** Whether the text is certain to parse after the splices, because each changes only the content of one scalar. */
+export function keepsSyntax({ text, syntax, fields }: ParsedText, splices: readonly TextSplice[]): boolean {
+  if (syntax === 'xml') return false;
+
+  const findScalars = createOverlapFinder(fields.filter((field) => field.kind === 'scalar'));
+  return splices.every((splice) => {
+    const [scalar] = findScalars(splice);
+    return scalar !== undefined && isInSimpleScalar(text, syntax, scalar, splice);
+  });
+}
+
+function isInSimpleScalar(text: string, syntax: FieldSyntax | null, scalar: ScalarField, splice: TextSplice): boolean {
+  const { range, style } = scalar;
+  const isQuoted = style === 'single' || style === 'double';
+  const { start, end } = isQuoted ? { start: range.start + 1, end: range.end - 1 } : range;
+  if (SYNTAX_IN_SCALAR.test(text.slice(start, end))) return false;
+
+  if (splice.text === QUOTED_PLACEHOLDER) return splice.start === range.start && splice.end === range.end;
+  const isText = isQuoted || (style === 'plain' && syntax !== 'json');
+  return isText && splice.text === PLACEHOLDER && splice.start >= start && splice.end <= end;
 }
 
 /** Whether a placeholder for the whole field needs quotes or brackets. */
@@ -60,12 +83,11 @@ function formatPlaceholder(field: Field | undefined): string {
 
 /** An anchor that the document needs is no secret. Any other `&word` may be a password that was not quoted. */
 function keepNullsAndAnchors({ text, syntax, fields }: ParsedText, spans: readonly SecretSpan[]): SecretSpan[] {
-  const anchors = new Set(
-    fields.flatMap((field) => {
-      if (field.kind === 'alias') return field.name;
-      return field.kind === 'scalar' ? [] : (field.anchor ?? []);
-    }),
-  );
+  const anchors = new Set<string>();
+  for (const field of fields) {
+    if (field.kind === 'alias') anchors.add(field.name);
+    else if (field.kind !== 'scalar' && field.anchor !== undefined) anchors.add(field.anchor);
+  }
 
   return spans.flatMap(({ start, end }) => {
     const secret = text.slice(start, end);
@@ -82,6 +104,7 @@ function findAliasedValues({ text, fields }: ParsedText, spans: readonly SecretS
   const aliases = fields.filter(({ kind }) => kind === 'alias');
   const masked = spans.flatMap(createOverlapFinder(aliases));
   const names = new Set(masked.flatMap((field) => (field.kind === 'alias' ? field.name : [])));
+  if (names.size === 0) return [];
 
   const byAnchor = Map.groupBy(fields, ({ anchor }) => anchor);
   const values = new Set<Field>();

@@ -2,8 +2,12 @@
 
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { listAllFields } from '#core/values/fields/model.ts';
+import { FIELD_PARSERS } from '#core/values/fields/parsers.ts';
 import { hasSecretInName, redactName } from '#core/values/redaction/redact-name.ts';
 import { redactValue } from '#core/values/redaction/redact-value.ts';
+import { keepsSyntax } from '#core/values/redaction/replace-spans.ts';
+import { applyTextSplices } from '#core/values/text-splices.ts';
 import { ORDINARY_VALUE, PLANTED_SECRET, plantSecrets } from '#test/support/planted-secrets.ts';
 
 function redact(data: string | Uint8Array, path = '/app/config') {
@@ -55,6 +59,23 @@ test.each([
   ['<a><token><![CDATA[b<c]]></token><d>1</d></a>', '<a><token><![CDATA[REDACTED]]></token><d>1</d></a>'],
 ])('%j becomes %j', (text, expected) => {
   expect(redact(text)).toEqual({ text: expected, outcome: 'replaced' });
+});
+
+test.each([
+  ['yaml', `a: b\nc: "d\\u0041"\ne: 'f''g'\nh: i\n  j\nk: @l@\nm: [n, "o", {p: 'q'}]\nr: |\n  s\nt:\n`],
+  ['json', '{"a":12,"b":["c","d\\u0041"],"e":null}'],
+  ['properties', 'a=b\nc=d\\u0041\n'],
+] as const)('%s is parsed again after each placeholder that could break it', (syntax, text) => {
+  const parse = FIELD_PARSERS[syntax];
+  const parsed = { text, syntax, fields: listAllFields(parse(text) ?? []) };
+  const offsets = Array.from({ length: text.length + 1 }, (_, at) => at);
+  const splices = offsets.flatMap((start) =>
+    offsets.slice(start + 1).flatMap((end) => ['REDACTED', '"REDACTED"'].map((each) => ({ start, end, text: each }))),
+  );
+
+  const unchecked = splices.filter((each) => keepsSyntax(parsed, [each])).map((each) => applyTextSplices(text, [each]));
+  expect(unchecked).not.toEqual([]);
+  expect(unchecked.filter((each) => parse(each) === null)).toEqual([]);
 });
 
 test('a mask that reaches from an XML element into a comment leaves no secret there', () => {
