@@ -34,7 +34,7 @@ const pack = (operations) =>
   splitIntoChunks(operations, OPERATIONS_PER_MULTI).map((chunk) => [OpCode.multi, encodeMultiRequest(chunk)]);
 
 /** @param {string} root @param {readonly string[]} texts */
-function buildValues(root, texts) {
+export function buildValues(root, texts) {
   const creates = [buildCreate(root), ...texts.map((text, n) => buildCreate(`${root}/app-${n}`, text))];
   return texts.some(({ length }) => length * OPERATIONS_PER_MULTI > MAX_REQUEST_BYTES) ? creates : pack(creates);
 }
@@ -124,16 +124,16 @@ export const QUEUES = {
     ]),
 };
 
-/** Its values alternate between YAML, JSON and properties. @type {Input} */
+/** Returns values that alternate between YAML, JSON and properties. @param {number} size @param {number} services @param {string} stage */
+export const listConfigs = (size, services, stage) =>
+  times(size, (n) => ([toYaml, toJson][n % 3] ?? toProperties)(listServices(services, n, stage)));
+
+/** @type {Input} */
 export const CONFIGS = {
   name: 'configs',
   size: 300,
   unit: 'values of 2 kB',
-  build: (root, size, stage) =>
-    buildValues(
-      root,
-      times(size, (n) => ([toYaml, toJson][n % 3] ?? toProperties)(listServices(10, n, stage))),
-    ),
+  build: (root, size, stage) => buildValues(root, listConfigs(size, 10, stage)),
 };
 
 /** @param {string} name @param {number} kilobytes @returns {Input} */

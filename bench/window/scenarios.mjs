@@ -1,9 +1,10 @@
 /** The measured steps. Each waits for the expected count, so that a refusal cannot look fast. */
 import { setTimeout as delay } from 'node:timers/promises';
+import { encodeSetDataRequest, OpCode } from '../../scripts/golden/raw.mjs';
 import { importSource } from '../../scripts/lib/import-source.mjs';
 import { checkCount, createFileName } from '../far/setup.mjs';
 import { sendPipelined } from '../far/tree.mjs';
-import { CONFIGS, HUGE_YAML, RECORDS } from '../growth/inputs.mjs';
+import { buildValues, CONFIGS, HUGE_YAML, listConfigs, RECORDS } from '../growth/inputs.mjs';
 
 const DIALOG = '[role=dialog]';
 const TOASTS = '[aria-label=Notifications]';
@@ -265,6 +266,49 @@ const LARGE_HITS = {
   },
 };
 
+/** Every value has changed in one setting since the snapshot. @type {Scenario} */
+const RESTORE = {
+  name: 'restore',
+  size: 500,
+  unit: 'values of 900 B',
+  async window(run, size) {
+    const root = `/restored-${++subtreeCount}`;
+    await sendPipelined(run.port, buildValues(root, listConfigs(size, 4, 'prod')));
+    const window = await run.openWindow(await run.startBackend());
+    const { page, waitFor, measure } = window;
+    await waitFor('[role=treeitem]', new RegExp(root.slice(1)));
+    await chooseMenuItem(window, root, 'Take snapshot');
+    await waitFor(TOASTS, /Saved a snapshot/);
+
+    const changes = listConfigs(size, 4, 'stage').map((text, n) => encodeSetDataRequest(`${root}/app-${n}`, text));
+    await sendPipelined(
+      run.port,
+      changes.map((request) => [OpCode.setData, request]),
+    );
+
+    const label = withCount('Restore # znodes', size);
+    await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Backups' }).click();
+    const snapshots = page.getByRole('table', { name: 'Subtree snapshots' });
+    const open = await prepareClick(snapshots.getByRole('button', { name: 'Restore…' }));
+    await measure('restore: review', open, 'button:enabled', label);
+
+    const filter = () =>
+      page
+        .locator('.review')
+        .getByLabel(/^Filter/)
+        .fill('service-0.url');
+    await measure('restore: filter by key', filter, '.review .apply:enabled', label);
+    const apply = await prepareClick(page.getByRole('button', { name: label }));
+    await measure(
+      'restore: apply',
+      apply,
+      'body',
+      new RegExp(`${withCount('Restored # znodes', size).source}|Completed`),
+    );
+  },
+  commands: () => Promise.resolve(),
+};
+
 /** Kills a server of a local ensemble, and waits until its clients have moved. @param {Run} run @param {number} size */
 async function causeFailover(run, size) {
   const { connectToWebHost } = await importSource('test/support/web-host-client.ts');
@@ -312,6 +356,7 @@ const FAILOVER = {
 export const SCENARIOS = [
   describePromotion(CONFIGS, 'services.service-1.enabled'),
   describePromotion(RECORDS, 'enabled'),
+  RESTORE,
   LARGE_HITS,
   FAILOVER,
 ];
