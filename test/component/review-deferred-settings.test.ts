@@ -76,3 +76,10 @@ test.each(['last', 'app-0'])(
     await waitFor(() => expect(read('/b/last')).toBe('pool=1\nhost=a\nbeat=3\n'));
   },
 );
+
+test('the tick of a value beside a folded ACL stays when its row is first shown', async () => {
+  await openLongCopy({ isTargetProtected: true });
+  await click('Select all differences');
+  await filterBy('host', ['last', 'host']);
+  expect(listSelected()).toEqual(['last', 'host']);
+});

@@ -10,9 +10,8 @@ export async function previewForReview(simulation: UndoSimulation, spec: Reviewa
   const { jobId } = preview;
   const { items } = await simulation.call('jobs.items', { jobId, actions: null, from: 0, count: 1_000 });
   const details = await simulation.call('jobs.settings', { jobId, paths: items.map(({ path }) => path) });
-  const rows = items.map(
-    (row, at): ReviewRow =>
-      row.review?.values?.isDeferred ? { ...row, review: { ...row.review, values: details[at] } } : row,
+  const rows = items.map((row, at): ReviewRow =>
+    row.review?.values?.isDeferred ? { ...row, review: { ...row.review, values: details[at] } } : row,
   );
   /** A small `juteMaxBuffer` prevents the multi. With `listed`, the list is cut after that many rows. */
   async function apply(

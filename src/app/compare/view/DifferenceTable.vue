@@ -35,7 +35,11 @@ const {
   isInSelectAll?: ((row: CompareRow) => boolean) | undefined;
 }>();
 const active = defineModel<number>('active', { required: true });
-const emit = defineEmits<{ check: [change: TickChange]; open: [row: CompareRow]; shown: [range: readonly [number, number]] }>();
+const emit = defineEmits<{
+  check: [change: TickChange];
+  open: [row: CompareRow];
+  shown: [range: readonly [number, number]];
+}>();
 const { t } = useText();
 const { bytes } = useFormat();
 const app = useAppStore();
@@ -69,7 +73,10 @@ const visibleRange = shallowRef<readonly [number, number]>([0, 12]);
 const summaries = useDifferenceSummaries(
   () => readValues,
   () => sides,
-  () => rows.slice(visibleRange.value[0], visibleRange.value[1] + 1).filter((row) => hasValues(row) && !row.setting && !isDeferred(row.item)),
+  () =>
+    rows
+      .slice(visibleRange.value[0], visibleRange.value[1] + 1)
+      .filter((row) => hasValues(row) && !row.setting && !isDeferred(row.item)),
 );
 watch(visibleRange, (range) => emit('shown', range));
 

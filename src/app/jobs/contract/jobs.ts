@@ -16,7 +16,14 @@ import { CounterSummarySchema } from './counters.ts';
 import { ConfigFileChoiceSchema } from './export-files.ts';
 import { LocalFileChangesSchema } from './local-files.ts';
 import { valueDetailFields } from './value-details.ts';
-import { CopiedSettings, NewAclAnswers, PreviewedWriteSchema, ReviewSelection, MAX_SETTINGS_PATHS, ValueDetailsSchema } from './review.ts';
+import {
+  CopiedSettings,
+  NewAclAnswers,
+  PreviewedWriteSchema,
+  ReviewSelection,
+  MAX_SETTINGS_PATHS,
+  ValueDetailsSchema,
+} from './review.ts';
 import {
   AclSchema,
   CountSchema,

@@ -167,7 +167,8 @@ async function toEngineReview(
   { selection, deferredSettings }: ReviewInput,
 ) {
   if (!('reviewed' in work) || work.reviewed !== true) return {};
-  if (dryRun) return { review: 'list' as const, compareValues: await createReviewComparer(deps, work, deferredSettings) };
+  if (dryRun)
+    return { review: 'list' as const, compareValues: await createReviewComparer(deps, work, deferredSettings) };
   if (selection === undefined) throw new UsageError('NotResumable', jobMessages.selectionLost());
 
   // The job itself looks for marks only in the values that its review has not seen.

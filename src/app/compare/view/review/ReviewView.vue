@@ -56,6 +56,7 @@ const state = useReviewPreview(() => work.value);
 const { listing, list, sides, planning, runningJob, isLoading } = state;
 const { pathFilter } = list;
 const { shownRange, isFiltering, failure: settingsFailure } = state.deferredSettings;
+const isComparing = computed(() => isLoading.value || (isFiltering.value && settingsFailure.value === null));
 const applying = useReviewApply({
   ...state,
   request: () => request,
@@ -141,8 +142,8 @@ function goBack(): void {
   >
     <ViewPage
       :label="formatReviewTitle(work, formatZnodePath)"
-      :title="isLoading ? t('jobReview.comparing') : undefined"
-      :waiting="isLoading"
+      :title="isComparing ? t('jobReview.comparing') : undefined"
+      :waiting="isComparing"
       :failure="state.failure.value ?? settingsFailure"
       :failed="t('jobReview.failed')"
       :refresh="state.refresh"
@@ -180,7 +181,7 @@ function goBack(): void {
         class="fills"
         table-id="review"
         :list="list"
-        :hides-rows="!shown || isFiltering"
+        :hides-rows="!shown"
         :sides="sides"
         :notes="columns"
         :read-values="readValues"
@@ -204,7 +205,7 @@ function goBack(): void {
         </template>
         <template #empty>
           <JobProgress v-if="runningJob && !shown" :job="runningJob" />
-          <template v-else-if="isFiltering"><LoadingIndicator v-if="!settingsFailure" /></template>
+          <template v-else-if="isFiltering"><LoadingIndicator v-if="isComparing" /></template>
           <EmptyState
             v-else-if="shown?.shownRows.length"
             compact

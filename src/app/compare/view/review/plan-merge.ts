@@ -182,7 +182,8 @@ export function mergePlans(
   const replaced = new Set(before?.work.only?.map(({ path }) => path));
   const replacedRows = kept.rows.filter(({ path }) => replaced.has(path));
   // Otherwise another client has changed one of these znodes, or it depends on one that was not planned.
-  if (!isEqual(replacedRows.map(toComparedRow), before?.rows.map(toComparedRow) ?? []) || !isLocalChange(kept, plans)) return null;
+  if (!isEqual(replacedRows.map(toComparedRow), before?.rows.map(toComparedRow) ?? []) || !isLocalChange(kept, plans))
+    return null;
 
   const rows = [...kept.rows.filter(({ path }) => !replaced.has(path)), ...(after?.rows ?? [])];
   rows.sort((a, b) => compareInTraversalOrder(a.path, b.path));

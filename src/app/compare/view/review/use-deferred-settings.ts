@@ -9,9 +9,11 @@ import type { DifferenceRows } from '../use-difference-rows.ts';
 import type { ReviewRow } from './review-selection.ts';
 
 /** The settings of this many rows are loaded together, from the top of the screen. */
-export const ROWS_PER_LOAD = 100;
+export const ROWS_PER_LOAD = 50;
 /** The next load starts this far ahead of the screen, so that scrolling down moves no row. */
 const MARGIN_ROWS = 20;
+/** Each step of a filter builds all rows again. */
+const MAX_FILTER_STEPS = 10;
 
 type ValueDetails = NonNullable<NonNullable<ReviewRow['review']>['values']>;
 type DetailsByPath = ReadonlyMap<string, ValueDetails>;
@@ -40,11 +42,11 @@ export function useDeferredSettings(
   list: DifferenceRows,
   getJobId: () => string | undefined,
 ) {
-  const { failure, load, clear } = useRequest();
+  const { failure, busy, load, clear } = useRequest();
   /** The indexes of the first and the last row on the screen. */
   const shownRange = shallowRef<readonly [number, number]>([0, 0]);
   const hasDeferred = computed(() => items.value.some(isDeferred));
-  /** The filter also matches keys, so it has no result until all settings are known. */
+  /** The filter also matches keys, so its result is incomplete until all settings are known. */
   const isFiltering = computed(() => hasDeferred.value && list.pathFilter.value.trim() !== '');
 
   async function listSettings(rows: readonly ReviewRow[]): Promise<void> {
@@ -53,21 +55,25 @@ export function useDeferredSettings(
     if (jobId === getJobId() && byPath.size > 0) items.value = addSettings(items.value, byPath);
   }
 
-  const listItems = (from: number, to: number) => list.rows.value.slice(from, to).map(({ item }) => item);
-  const isNeeded = computed(() => {
+  /** Returns the rows whose settings are loaded next: those on the screen, and then the others for the filter. */
+  const needed = computed(() => {
     const [first, last] = shownRange.value;
-    return isFiltering.value || (hasDeferred.value && listItems(first, last + MARGIN_ROWS).some(isDeferred));
+    const listDeferred = (ahead: number) =>
+      list.rows.value
+        .slice(first, last + ahead)
+        .map(({ item }) => item)
+        .filter(isDeferred);
+    if (listDeferred(MARGIN_ROWS).length > 0) return listDeferred(ROWS_PER_LOAD);
+
+    const count = Math.max(MAX_SETTINGS_PATHS, Math.ceil(items.value.length / MAX_FILTER_STEPS));
+    return isFiltering.value ? items.value.filter(isDeferred).slice(0, count) : [];
   });
 
-  function loadNeeded(): void {
-    if (!isNeeded.value || getJobId() === undefined) return;
-
-    const [first, last] = shownRange.value;
-    void load(() => listSettings(isFiltering.value ? items.value : listItems(first, last + ROWS_PER_LOAD)));
-  }
-
   watch(getJobId, clear);
-  watch([isNeeded, isFiltering, items, getJobId], loadNeeded);
+  watch([needed, busy, getJobId], ([rows, isBusy, jobId]) => {
+    if (rows.length > 0 && !isBusy && jobId !== undefined && failure.value === null)
+      void load(() => listSettings(rows));
+  });
 
   return { shownRange, hasDeferred, isFiltering, failure, listSettings, listAll: () => listSettings(items.value) };
 }

@@ -72,7 +72,7 @@ const sortShownRows = ({ rows, work }: FinishedPreview): ReviewRow[] =>
  * their data, and those of the paths from `listPaths`. The user can change the latter in the meantime.
  */
 async function addNeededSettings(preview: FinishedPreview, listPaths: () => Iterable<string | null>) {
-  for (let { rows } = preview; ; ) {
+  for (let { rows } = preview; ;) {
     const paths = new Set(listPaths());
     const needed = rows.filter((row) => isDeferred(row) && (paths.has(row.path) || row.differences.length > 1));
     if (needed.length === 0) return { ...preview, rows };
@@ -117,7 +117,9 @@ function useListing(getWork: () => ReviewableJobSpec) {
     const busy = findBusyRows(isAfterRefusal ? next.rows : [], items.value);
     await deferredSettings.listSettings(items.value.filter(({ path }) => busy.has(path)));
 
-    const top = sortShownRows(next).slice(0, ROWS_PER_LOAD).map(({ path }) => path);
+    const top = sortShownRows(next)
+      .slice(0, ROWS_PER_LOAD)
+      .map(({ path }) => path);
     return addNeededSettings(next, () => [...top, ...busy, ...cleared.values().map(getPathOfPart)]);
   }
 
