@@ -3,7 +3,7 @@
  * A list of differences with a checkbox and a path in each row. The parent declares the other columns. Only a checkbox or
  * Space checks a row, and Shift with a click, Space or an arrow key extends the range.
  */
-import { computed, watch } from 'vue';
+import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import { listNeighbours } from '../../shared/view/base/distinct-name-part.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -61,6 +61,8 @@ const allColumns = computed((): VirtualTableColumn<Row>[] => [
   },
   ...columns,
 ]);
+const table = useTemplateRef<{ shift: (rowCount: number) => void }>('table');
+let onScreen = { first: 0, last: 0 };
 let anchor = 0;
 /** Two quick clicks on a checkbox open nothing. */
 let isOnCheckbox = false;
@@ -75,7 +77,7 @@ const getShownPath = ({ path }: Row): string => path || root;
 
 const countZnodes = (listed: readonly Row[]): number => new Set(listed.map(({ path }) => path)).size;
 
-// Znodes get their parts while the list is in use, which must not move the cursor or a range to another row.
+// Znodes get their parts while the list is in use, which must not move the screen, the cursor or a range to other rows.
 watch(
   () => rows,
   (now, before) => {
@@ -85,6 +87,11 @@ watch(
       const found = now.findIndex(({ id }) => id === before[at]?.id);
       return found === -1 ? at : found;
     };
+    const isCursorShown = active.value >= onScreen.first && active.value <= onScreen.last;
+    const pinned = isCursorShown ? active.value : onScreen.first;
+    const addedAbove = follow(pinned) - pinned;
+    if (addedAbove > 0) void nextTick(() => table.value?.shift(addedAbove));
+
     active.value = follow(active.value);
     anchor = follow(anchor);
     rangeStart &&= follow(rangeStart);
@@ -106,6 +113,11 @@ function toggle(at: number, extendsRange: boolean): void {
   if (extendsRange) checkSeveral(listRange(anchor, at), true);
   else if (state !== undefined) emit('check', { rows: [rowAt(at)], isChecked: state !== 'all', isOwn: true });
   anchor = at;
+}
+
+function onShown(first: number, last: number): void {
+  onScreen = { first, last };
+  emit('shown', first, last);
 }
 
 function onMove(to: number): void {
@@ -152,6 +164,7 @@ function onKey(event: KeyboardEvent): void {
 
 <template>
   <VirtualTable
+    ref="table"
     :active="active"
     class="difference-table text-sm"
     :table-id="tableId"
@@ -164,7 +177,7 @@ function onKey(event: KeyboardEvent): void {
     @check-all="checkAll(checkState !== 'all')"
     @click="(_row, at, event) => onClick(at, event)"
     @dblclick="onDoubleClick"
-    @shown="(first, last) => emit('shown', first, last)"
+    @shown="onShown"
     @keydown="onKey"
   >
     <template #path="{ row, at }">

@@ -8,9 +8,9 @@ import { isDeferred } from '../compare-rows.ts';
 import type { DifferenceRows } from '../use-difference-rows.ts';
 import type { ReviewRow } from './review-selection.ts';
 
-/** The settings of this many rows are loaded together, from the top of the screen. */
+/** A load covers the screen, and this many rows above and below it. */
 export const ROWS_PER_LOAD = 50;
-/** The next load starts this far ahead of the screen, so that scrolling down moves no row. */
+/** The next load starts this far from the screen, so that scrolling shows only complete rows. */
 const MARGIN_ROWS = 20;
 /** Each step of a filter builds all rows again. */
 const MAX_FILTER_STEPS = 10;
@@ -58,9 +58,9 @@ export function useDeferredSettings(
   /** Returns the rows whose settings are loaded next: those on the screen, and then the others for the filter. */
   const needed = computed(() => {
     const [first, last] = shownRange.value;
-    const listDeferred = (ahead: number) =>
+    const listDeferred = (margin: number) =>
       list.rows.value
-        .slice(first, last + ahead)
+        .slice(Math.max(0, first - margin), last + margin)
         .map(({ item }) => item)
         .filter(isDeferred);
     if (listDeferred(MARGIN_ROWS).length > 0) return listDeferred(ROWS_PER_LOAD);
