@@ -41,7 +41,7 @@ import { createEventFeedEntriesForJob, describeJob } from './job-feed.ts';
 import { TransferJobItemList } from './job-items.ts';
 import { listJournalOperations, listUndoneJobIds, mayEndByUndo } from './job-journal.ts';
 import { createJobRecord, withJobResult, withJobProgress, withoutResume, type InitialJobFields } from './job-record.ts';
-import { JobStore, MAX_STORED_PROBLEM_ITEMS } from './job-store.ts';
+import { isPersisted, JobStore, MAX_STORED_PROBLEM_ITEMS } from './job-store.ts';
 import { OpenPlans } from './open-plans.ts';
 import type { JobSessionDeps } from '../../connections/service/job-sessions.ts';
 import {
@@ -461,9 +461,4 @@ export class JobService {
     ] as const;
     for (const [entries, max] of groups) for (const entry of entries.slice(0, -max)) await this.#forget(entry);
   }
-}
-
-/** Whether a job is saved to disk. Previews and comparisons are not, because they change nothing. */
-function isPersisted({ dryRun, work }: TransferJob): boolean {
-  return !dryRun && work.kind !== 'compare';
 }

@@ -149,3 +149,8 @@ function markInterruptedIfUnfinished(record: TransferJob): TransferJob {
     remainingMs: null,
   };
 }
+
+/** Whether a job is saved to disk. Previews and comparisons are not, because they change nothing. */
+export function isPersisted({ dryRun, work }: TransferJob): boolean {
+  return !dryRun && work.kind !== 'compare';
+}

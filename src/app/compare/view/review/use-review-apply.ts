@@ -174,6 +174,25 @@ async function runReviewedJob(preview: FinishedPreview, rows: readonly ReviewRow
   return awaitsEnd ? ((await jobs.waitForEnd(started.jobId, canEndSoon)) ?? started) : waitForQuickJob(started);
 }
 
+function useReadiness(
+  state: PreviewState,
+  summary: SelectionSummary,
+  hasConsent: Readonly<Ref<boolean>>,
+  busyPaths: Readonly<Ref<readonly string[]>>,
+) {
+  const hasWork = computed(
+    () => state.preview.value?.job.state === 'done' && Object.values(summary.counts.value).some((n) => n > 0),
+  );
+  const isPlanned = computed(() => hasWork.value && state.isReady() && state.planning.busyPaths.value.length === 0);
+  const canApply = computed(
+    () => isPlanned.value && hasConsent.value && !summary.isPartialMove.value && !summary.isPartialPlan.value,
+  );
+  const canWriteAnyway = computed(
+    () => busyPaths.value.length > 0 && hasWork.value && state.isReady() && hasConsent.value,
+  );
+  return { hasWork, isPlanned, canApply, canWriteAnyway };
+}
+
 export type ReviewApply = ReturnType<typeof useReviewApply>;
 
 export function useReviewApply(state: PreviewState) {
@@ -183,16 +202,7 @@ export function useReviewApply(state: PreviewState) {
   const summary = useSelectionSummary(state);
   const consent = useWriteConsent(state, summary);
   const { refused, busyPaths, toWriteAnyway } = useBusyRows(state, summary.rows);
-  const hasWork = computed(
-    () => state.preview.value?.job.state === 'done' && Object.values(summary.counts.value).some((n) => n > 0),
-  );
-  const isPlanned = computed(() => hasWork.value && state.isReady() && state.planning.busyPaths.value.length === 0);
-  const canApply = computed(
-    () => isPlanned.value && consent.isGiven.value && !summary.isPartialMove.value && !summary.isPartialPlan.value,
-  );
-  const canWriteAnyway = computed(
-    () => busyPaths.value.length > 0 && hasWork.value && state.isReady() && consent.isGiven.value,
-  );
+  const { hasWork, isPlanned, canApply, canWriteAnyway } = useReadiness(state, summary, consent.isGiven, busyPaths);
 
   let isOpen = true;
   onScopeDispose(() => (isOpen = false));

@@ -81,6 +81,19 @@ async function addNeededSettings(preview: FinishedPreview, listPaths: () => Iter
   }
 }
 
+function listUnclearedIds(list: DifferenceRows, cleared: ReadonlySet<string>, path: string): string[] {
+  const znode = list.writable.value.get(path);
+  const ids = znode?.parts.length ? listLeaves(znode).map(({ id }) => id) : [];
+  return ids.some((id) => id !== path && cleared.has(id)) ? ids.filter((id) => !cleared.has(id)) : [path];
+}
+
+/** A setting that has begun to differ must not join the ticked ones of its znode. */
+function clearNewParts(list: DifferenceRows, cleared: Set<string>, ticked: readonly CompareRow[]): void {
+  const znode = list.writable.value.get(ticked[0]?.path ?? '');
+  if (znode === undefined || !checksOnlyParts(ticked)) return;
+  for (const { id } of znode.parts) if (!ticked.some((leaf) => leaf.id === id)) cleared.add(id);
+}
+
 function useListing(getWork: () => ReviewableJobSpec) {
   const listing = shallowRef<ReviewListing | null>(null);
   /** A long list gets its rows and its ticks before `listing` shows it. */
@@ -98,19 +111,6 @@ function useListing(getWork: () => ReviewableJobSpec) {
   const deferredSettings = useDeferredSettings(items, list, () => listing.value?.job.jobId);
   /** The IDs of the rows that were ever cleared. */
   const cleared = new Set<string>();
-
-  function listUnclearedIds(path: string): string[] {
-    const znode = list.writable.value.get(path);
-    const ids = znode?.parts.length ? listLeaves(znode).map(({ id }) => id) : [];
-    return ids.some((id) => id !== path && cleared.has(id)) ? ids.filter((id) => !cleared.has(id)) : [path];
-  }
-
-  /** A setting that has begun to differ must not join the ticked ones of its znode. */
-  function clearNewParts(ticked: readonly CompareRow[]): void {
-    const znode = list.writable.value.get(ticked[0]?.path ?? '');
-    if (znode === undefined || !checksOnlyParts(ticked)) return;
-    for (const { id } of znode.parts) if (!ticked.some((leaf) => leaf.id === id)) cleared.add(id);
-  }
 
   /** A busy row keeps only the ticks of the settings that differed before, so it needs them in both lists. */
   async function loadFirstSettings(next: FinishedPreview, isAfterRefusal: boolean): Promise<FinishedPreview> {
@@ -160,8 +160,9 @@ function useListing(getWork: () => ReviewableJobSpec) {
     if (pauses) await nextTask();
     if (signal.aborted) return;
 
-    for (const path of kept) clearNewParts(ticked.get(path) ?? []);
-    list.ticks.value = { ids: new Set([...paths].flatMap(listUnclearedIds)), own: new Set(own.map(({ id }) => id)) };
+    for (const path of kept) clearNewParts(list, cleared, ticked.get(path) ?? []);
+    const ids = new Set([...paths].flatMap((path) => listUnclearedIds(list, cleared, path)));
+    list.ticks.value = { ids, own: new Set(own.map(({ id }) => id)) };
     if (pauses) await nextTask();
     if (!signal.aborted) listing.value = { ...next, shownRows, changed };
   }
