@@ -17,6 +17,7 @@ import ConnectionBadge from '#app/connections/view/ConnectionBadge.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
+import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';
 import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -54,6 +55,8 @@ const work = computed(() => request.work);
 const state = useReviewPreview(() => work.value);
 const { listing, list, sides, planning, runningJob, isLoading } = state;
 const { pathFilter } = list;
+const { shownRange, isFiltering, failure: settingsFailure } = state.deferredSettings;
+const isComparing = computed(() => isLoading.value || (isFiltering.value && settingsFailure.value === null));
 const applying = useReviewApply({
   ...state,
   request: () => request,
@@ -139,9 +142,9 @@ function goBack(): void {
   >
     <ViewPage
       :label="formatReviewTitle(work, formatZnodePath)"
-      :title="isLoading ? t('jobReview.comparing') : undefined"
-      :waiting="isLoading"
-      :failure="state.failure.value"
+      :title="isComparing ? t('jobReview.comparing') : undefined"
+      :waiting="isComparing"
+      :failure="state.failure.value ?? settingsFailure"
       :failed="t('jobReview.failed')"
       :refresh="state.refresh"
     >
@@ -184,6 +187,7 @@ function goBack(): void {
         :read-values="readValues"
         :is-locked="busy"
         @checked="applying.failure.value = null"
+        @shown="shownRange = $event"
       >
         <template #diff="{ row }">
           <NewAclNote
@@ -201,6 +205,7 @@ function goBack(): void {
         </template>
         <template #empty>
           <JobProgress v-if="runningJob && !shown" :job="runningJob" />
+          <template v-else-if="isFiltering"><LoadingIndicator v-if="isComparing" /></template>
           <EmptyState
             v-else-if="shown?.shownRows.length"
             compact

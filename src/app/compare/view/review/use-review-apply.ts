@@ -17,6 +17,7 @@ import {
   type ReviewRow,
   type ReviewSettings,
 } from './review-selection.ts';
+import type { useDeferredSettings } from './use-deferred-settings.ts';
 import { isUndoable } from './review-text.ts';
 import type { ReviewRequest } from '#app/jobs/view/stores/reviews.ts';
 import type { FinishedPreview, SelectionPlan } from './use-selection-plan.ts';
@@ -39,6 +40,7 @@ interface PreviewState {
   /** Finds out what has changed after a refusal, and keeps the ticks of the rows that can be written anyway. */
   readonly recheck: () => Promise<void>;
   readonly onStarted: () => void;
+  readonly deferredSettings?: Pick<ReturnType<typeof useDeferredSettings>, 'hasDeferred' | 'listAll'>;
 }
 
 type SelectionSummary = ReturnType<typeof useSelectionSummary>;
@@ -172,6 +174,25 @@ async function runReviewedJob(preview: FinishedPreview, rows: readonly ReviewRow
   return awaitsEnd ? ((await jobs.waitForEnd(started.jobId, canEndSoon)) ?? started) : waitForQuickJob(started);
 }
 
+function useReadiness(
+  state: PreviewState,
+  summary: SelectionSummary,
+  hasConsent: Readonly<Ref<boolean>>,
+  busyPaths: Readonly<Ref<readonly string[]>>,
+) {
+  const hasWork = computed(
+    () => state.preview.value?.job.state === 'done' && Object.values(summary.counts.value).some((n) => n > 0),
+  );
+  const isPlanned = computed(() => hasWork.value && state.isReady() && state.planning.busyPaths.value.length === 0);
+  const canApply = computed(
+    () => isPlanned.value && hasConsent.value && !summary.isPartialMove.value && !summary.isPartialPlan.value,
+  );
+  const canWriteAnyway = computed(
+    () => busyPaths.value.length > 0 && hasWork.value && state.isReady() && hasConsent.value,
+  );
+  return { hasWork, isPlanned, canApply, canWriteAnyway };
+}
+
 export type ReviewApply = ReturnType<typeof useReviewApply>;
 
 export function useReviewApply(state: PreviewState) {
@@ -181,16 +202,7 @@ export function useReviewApply(state: PreviewState) {
   const summary = useSelectionSummary(state);
   const consent = useWriteConsent(state, summary);
   const { refused, busyPaths, toWriteAnyway } = useBusyRows(state, summary.rows);
-  const hasWork = computed(
-    () => state.preview.value?.job.state === 'done' && Object.values(summary.counts.value).some((n) => n > 0),
-  );
-  const isPlanned = computed(() => hasWork.value && state.isReady() && state.planning.busyPaths.value.length === 0);
-  const canApply = computed(
-    () => isPlanned.value && consent.isGiven.value && !summary.isPartialMove.value && !summary.isPartialPlan.value,
-  );
-  const canWriteAnyway = computed(
-    () => busyPaths.value.length > 0 && hasWork.value && state.isReady() && consent.isGiven.value,
-  );
+  const { hasWork, isPlanned, canApply, canWriteAnyway } = useReadiness(state, summary, consent.isGiven, busyPaths);
 
   let isOpen = true;
   onScopeDispose(() => (isOpen = false));
@@ -213,8 +225,14 @@ export function useReviewApply(state: PreviewState) {
     if (isAsShown) await start(false);
   }
 
+  /** "Write anyway" copies only the settings that differed, so that it keeps another client's changes to the others. */
+  async function listSettingsAndStart(): Promise<void> {
+    if (canStart() && (await attempt(() => state.deferredSettings?.listAll()))) await start(false);
+  }
+
   async function start(isConfirmed: boolean): Promise<void> {
     if (state.planning.isMerged.value) return verifyAndStart();
+    if (writesAnyway && state.deferredSettings?.hasDeferred.value) return listSettingsAndStart();
 
     const preview = state.preview.value;
     const settings = summary.settings.value;
