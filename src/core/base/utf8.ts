@@ -10,48 +10,20 @@ declare const TextDecoder: new (
   label: string,
   options: { ignoreBOM: boolean },
 ) => { decode(bytes: Uint8Array): string };
-declare const TextEncoder: new () => {
-  encode(text: string): Uint8Array;
-  encodeInto(text: string, into: Uint8Array): { written: number };
-};
+declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 const encoder = new TextEncoder();
 
-/** Up to this length, as in the scheme and the ID of most ACL entries, a loop is faster than a call of the decoder. */
-const MAX_SHORT_TEXT_BYTES = 12;
-
 /** Decodes bytes[start, end) as UTF-8. Malformed sequences become U+FFFD. */
 export function decodeUtf8(bytes: Uint8Array, start = 0, end = bytes.length): string {
-  const short = end - start <= MAX_SHORT_TEXT_BYTES ? decodeAscii(bytes, start, Math.min(end, bytes.length)) : null;
-  return short ?? decoder.decode(start === 0 && end === bytes.length ? bytes : bytes.subarray(start, end));
-}
-
-/** Returns null if a byte is not ASCII. */
-function decodeAscii(bytes: Uint8Array, start: number, end: number): string | null {
-  let text = '';
-  for (let at = start; at < end; at++) {
-    const byte = bytes[at] as number;
-    if (byte >= 0x80) return null;
-    text += String.fromCharCode(byte);
-  }
-  return text;
+  return decoder.decode(start === 0 && end === bytes.length ? bytes : bytes.subarray(start, end));
 }
 
 /** Encodes text as UTF-8. A lone surrogate becomes U+FFFD. */
 export function encodeUtf8(text: string): Uint8Array {
   return encoder.encode(text);
 }
-
-/** Like `encodeUtf8`, but writes as much as fits into `bytes`. Returns the number of bytes written. */
-export function encodeUtf8Into(text: string, bytes: Uint8Array): number {
-  return encoder.encodeInto(text, bytes).written;
-}
-
-const NON_ASCII_CHARACTER = /[^\0-\x7f]/;
-
-/** Whether the text has one byte of UTF-8 for each character. */
-export const isAsciiText = (text: string): boolean => !NON_ASCII_CHARACTER.test(text);
 
 /** Decodes UTF-8 without replacing any bytes. Returns null if the input is not valid UTF-8. */
 export function decodeUtf8Strict(bytes: Uint8Array): string | null {

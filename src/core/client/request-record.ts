@@ -9,19 +9,12 @@ export type RequestOutcome = Pick<
 >;
 
 export function toRequestRecord(call: ClientCall, outcome: RequestOutcome): CompletedRequestRecord {
-  const { bytesIn, err, failure, zxid, latencyMs, server, atMs } = outcome;
   return {
     xid: call.xid,
     operation: call.kind.name,
     purpose: call.read?.account.purpose,
     path: call.path,
     bytesOut: call.bytesOut,
-    bytesIn,
-    err,
-    failure,
-    zxid,
-    latencyMs,
-    server,
-    atMs,
+    ...outcome,
   };
 }

@@ -30,9 +30,7 @@ const SLASH = 0x2f;
 
 /** Whether `relative` is `ancestor` or one of its descendants. */
 export function isInRelativeSubtree(relative: string, ancestor: string): boolean {
-  return (
-    ancestor === '' || relative === ancestor || (relative[ancestor.length] === '/' && relative.startsWith(ancestor))
-  );
+  return ancestor === '' || relative === ancestor || relative.startsWith(`${ancestor}/`);
 }
 
 /** Returns the parent of a relative path, or null for the root. */

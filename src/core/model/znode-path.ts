@@ -107,7 +107,7 @@ export function listPathsFromRoot(path: string): string[] {
 
 /** Whether `path` is `ancestor` or one of its descendants. */
 export function isInSubtree(path: string, ancestor: string): boolean {
-  return ancestor === '/' || path === ancestor || (path[ancestor.length] === '/' && path.startsWith(ancestor));
+  return ancestor === '/' || path === ancestor || path.startsWith(`${ancestor}/`);
 }
 
 /**

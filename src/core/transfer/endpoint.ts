@@ -247,8 +247,7 @@ export class TransferEnsembleConnection {
       this.#onReadOnlyServer?.();
       this.#onReadOnlyServer = undefined;
     }
-    // Returning the promise without `await` would cost another promise and a microtask.
-    return await request(client);
+    return request(client);
   }
 
   /**

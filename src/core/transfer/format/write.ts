@@ -105,12 +105,9 @@ function formatAclEntry(acl: Acl): string | { perms: number; scheme: string; id:
 /** Writes the fields in the order of the Stat record, with ids as hex strings and times as numbers. */
 function formatStatField(stat: Stat): string {
   const { czxid, mzxid, ctime, mtime, version, cversion, aversion, ephemeralOwner, numChildren, pzxid } = stat;
-  // Formatting a bigint is slow, and most znodes have neither been modified nor had children.
-  const created = formatHexId(czxid);
-  const formatZxid = (zxid: bigint): string => (zxid === czxid ? created : formatHexId(zxid));
   return (
-    `,"stat":["${created}","${formatZxid(mzxid)}",${formatTime(ctime)},${formatTime(mtime)},${version},${cversion},` +
-    `${aversion},"${formatHexId(ephemeralOwner)}",${numChildren},"${formatZxid(pzxid)}"]`
+    `,"stat":["${formatHexId(czxid)}","${formatHexId(mzxid)}",${formatTime(ctime)},${formatTime(mtime)},${version},${cversion},` +
+    `${aversion},"${formatHexId(ephemeralOwner)}",${numChildren},"${formatHexId(pzxid)}"]`
   );
 }
 

@@ -4,7 +4,6 @@
  * another write for that znode.
  */
 
-import { isAsciiText } from '../../base/utf8.ts';
 import type { CallOptions, ZooKeeper } from '../../client/api.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import { ErrorCode } from '../../model/error-code.ts';
@@ -310,8 +309,6 @@ function aclBytes(acl: readonly Acl[]): number {
 }
 
 export function utf8Length(text: string): number {
-  if (isAsciiText(text)) return text.length;
-
   let bytes = 0;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);

@@ -33,7 +33,7 @@ export function createWriteStep(
 ): WriteStep {
   const path = toAbsolutePath(options.root, relative);
   // If the znode is read again after a conflict, its old data is not compared. Drop that data to save memory.
-  const seen = former?.data == null ? former : { ...former, data: null };
+  const seen = former === null ? null : { ...former, data: null };
   const bytes =
     act.kind === 'create' ? (act.want.data?.length ?? 0) : act.kind === 'change' ? (act.data?.value?.length ?? 0) : 0;
   const step: WriteStep = {

@@ -1,12 +1,10 @@
 /** Encodes Jute's binary format: big-endian numbers, length prefixes, and -1 for null (BinaryOutputArchive). */
 
-import { encodeUtf8, encodeUtf8Into, isAsciiText } from '../../base/utf8.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
 
 const INITIAL_BYTES = 128;
 /** `clear` releases a buffer that has grown beyond this size. */
 const MAX_RETAINED_BYTES = 64 * 1024;
-/** Up to this length, a loop copies text faster than a call of the encoder. */
-const MAX_SHORT_TEXT_LENGTH = 48;
 
 export class JuteWriter {
   #bytes: Uint8Array;
@@ -98,13 +96,14 @@ export class JuteWriter {
 
   /** Fast path for ASCII text, which includes almost all paths. Returns false and writes nothing for other text. */
   #tryWriteAscii(text: string): boolean {
-    if (!isAsciiText(text)) return false;
-
     this.#ensureCapacity(4 + text.length);
     const bytes = this.#bytes;
     const start = this.#length + 4;
-    if (text.length > MAX_SHORT_TEXT_LENGTH) encodeUtf8Into(text, bytes.subarray(start));
-    else for (let i = 0; i < text.length; i++) bytes[start + i] = text.charCodeAt(i);
+    for (let i = 0; i < text.length; i++) {
+      const unit = text.charCodeAt(i);
+      if (unit >= 0x80) return false;
+      bytes[start + i] = unit;
+    }
     this.#view.setInt32(this.#length, text.length);
     this.#length = start + text.length;
     return true;

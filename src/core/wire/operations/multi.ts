@@ -10,7 +10,6 @@ import type { JuteCodec } from '../jute/codec.ts';
 import { OpCode } from '../op-code.ts';
 import { defineOperation } from '../operation.ts';
 import { ErrorResponse, MultiHeader } from '../records/headers.ts';
-import { StatRecord } from '../records/shared.ts';
 import { CHECK_OPERATION, type CheckVersionRequest } from './check.ts';
 import { CREATE_OPERATION, type CreateRequest } from './create.ts';
 import { CREATE2_OPERATION } from './create2.ts';
@@ -124,8 +123,6 @@ export const MultiResponse: JuteCodec<readonly MultiResult[]> = {
 function readResult(type: number, r: Parameters<JuteCodec<unknown>['read']>[0]): MultiResult {
   if (type === OpCode.error) return { type, err: ErrorResponse.read(r).err };
   if (type === OpCode.delete || type === OpCode.check) return { type };
-  // A bulk job gets this result for every znode, and the generic code below builds it twice.
-  if (type === OpCode.getData) return { type, data: r.buffer(), stat: StatRecord.read(r) };
   const codec = RESULT_CODECS.get(type);
   if (codec === undefined) throw new WireError(`unexpected result type ${type} in a multi response`);
   return { type, ...(codec.read(r) as object) } as MultiResult;

@@ -1,13 +1,13 @@
 /** The headers of requests and replies, and other small protocol records. */
 
 import {
+  boolCodec,
   bufferCodec,
   intCodec,
   longCodec,
   defineRecordCodec,
   ustringCodec,
   type InferCodecValue,
-  type JuteCodec,
 } from '../jute/codec.ts';
 
 export const RequestHeader = defineRecordCodec('RequestHeader', { xid: intCodec, type: intCodec });
@@ -28,20 +28,5 @@ export const ErrorResponse = defineRecordCodec('ErrorResponse', { err: intCodec 
 export const AuthPacket = defineRecordCodec('AuthPacket', { type: intCodec, scheme: ustringCodec, auth: bufferCodec });
 export type AuthPacket = InferCodecValue<typeof AuthPacket>;
 
-export interface MultiHeader {
-  readonly type: number;
-  readonly done: boolean;
-  readonly err: number;
-}
-
-/** This codec is written by hand for speed, because every operation and every result of a multi has a header. */
-export const MultiHeader: JuteCodec<MultiHeader> = {
-  name: 'MultiHeader',
-  bytesMin: 9,
-  read: (r) => ({ type: r.int(), done: r.bool(), err: r.int() }),
-  write(w, { type, done, err }) {
-    w.int(type);
-    w.bool(done);
-    w.int(err);
-  },
-};
+export const MultiHeader = defineRecordCodec('MultiHeader', { type: intCodec, done: boolCodec, err: intCodec });
+export type MultiHeader = InferCodecValue<typeof MultiHeader>;

@@ -48,11 +48,7 @@ export const StatRecord: JuteCodec<Stat> = {
  */
 export const IdRecord: JuteCodec<Id> = defineRecordCodec('Id', { scheme: ustringCodec, id: nullAsEmptyStringCodec });
 
-/** The reader is written by hand for speed, because a bulk job reads the ACL of every znode. */
-export const AclRecord: JuteCodec<Acl> = {
-  ...defineRecordCodec('ACL', { perms: intCodec, id: IdRecord }),
-  read: (r) => ({ perms: r.int(), id: { scheme: ustringCodec.read(r), id: nullAsEmptyStringCodec.read(r) } }),
-};
+export const AclRecord: JuteCodec<Acl> = defineRecordCodec('ACL', { perms: intCodec, id: IdRecord });
 
 /**
  * An ACL entry in a request. It treats nulls as Apache's server does (PrepRequestProcessor.fixupACL). A null scheme is

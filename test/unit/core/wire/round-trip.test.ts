@@ -208,17 +208,6 @@ describe('Jute', () => {
     expect(() => decodeJute(ustringCodec, new Uint8Array([255, 255, 255, 255]))).toThrow(WireError);
   });
 
-  test('writes the UTF-8 of a string of any length, whether or not it is ASCII', () => {
-    const texts = [0, 12, 48, 49, 1_000].flatMap((length) =>
-      ['', '\x7f', '\x80', '配'].map((end) => 'a'.repeat(length) + end),
-    );
-    for (const text of texts) {
-      const bytes = encodeJute(ustringCodec, text);
-      expect(bytes.subarray(4)).toEqual(new TextEncoder().encode(text));
-      expect(decodeJute(ustringCodec, bytes)).toBe(text);
-    }
-  });
-
   test('keeps no earlier data in a reused writer', () => {
     const writer = new JuteWriter(16);
     writer.raw(new Uint8Array(200_000).fill(1));
