@@ -1,5 +1,6 @@
 /** The limits of the server and the link: pipelined requests for known paths, whose replies are not decoded. */
 import {
+  encodeMultiRequest,
   encodePathAndWatchFlag,
   encodeSetAclRequest,
   encodeString,
@@ -12,6 +13,8 @@ const ACL_ID = '192.0.2.1';
 const JOB_ACL_ID = '192.0.2.4';
 /** A server is fastest if reads and writes rarely alternate. */
 const SAME_KIND_REQUESTS = 1_000;
+/** As in the job's batches. */
+const MULTI_READ_OPERATIONS = 64;
 
 /** @typedef {import('./tree.mjs').RawRequest} RawRequest */
 
@@ -19,14 +22,23 @@ const SAME_KIND_REQUESTS = 1_000;
 const buildGetAcl = (path) => [OpCode.getACL, encodeString(path)];
 /** @param {string} path @returns {RawRequest} */
 const buildExists = (path) => [OpCode.exists, encodePathAndWatchFlag(path)];
+/** @param {string[]} paths @returns {RawRequest} */
+const buildMultiRead = (paths) => [
+  OpCode.multiRead,
+  encodeMultiRequest(paths.map((path) => [OpCode.getData, encodePathAndWatchFlag(path)])),
+];
 /** @param {string} path @param {string} id @returns {RawRequest} */
 const buildSetAcl = (path, id) => [OpCode.setACL, encodeSetAclRequest(path, [...OPEN_ACL, [1, 'ip', id]])];
 
-/** A preview reads each ACL. The job reads it again for the undo, checks the znode's czxid, and writes. @param {string[]} paths */
+/**
+ * A preview reads each ACL. The job confirms it with the stats of batched reads, checks the znode's czxid, and writes.
+ *
+ * @param {string[]} paths
+ */
 const buildAclJobRequests = (paths) => [
   ...paths.map(buildGetAcl),
   ...splitIntoChunks(paths, SAME_KIND_REQUESTS).flatMap((chunk) => [
-    ...chunk.map(buildGetAcl),
+    ...splitIntoChunks(chunk, MULTI_READ_OPERATIONS).map(buildMultiRead),
     ...chunk.map(buildExists),
     ...chunk.map((path) => buildSetAcl(path, JOB_ACL_ID)),
   ]),

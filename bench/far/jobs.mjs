@@ -161,7 +161,7 @@ export async function measureJobs(setup, tree, source, names) {
   printAclRatios(outcomes);
 }
 
-/** Compares the ACL changes with `bare:acl`, which sends the same requests. @param {Map<string, Outcome[]>} outcomes */
+/** Compares the ACL changes with `bare:acl`, which sends the console's requests. @param {Map<string, Outcome[]>} outcomes */
 function printAclRatios(outcomes) {
   const listTimes = (/** @type {string} */ name) =>
     (outcomes.get(name) ?? []).map((outcome) => (typeof outcome === 'string' ? NaN : outcome.ms));
