@@ -55,6 +55,21 @@ test('a cleared setting stays cleared after a refresh', async () => {
   await waitFor(() => expect(read('/b/last')).toBe('pool=1\nhost=b\nbeat=1\n'));
 });
 
+test('the backend keeps the values of only the shown preview, and of none once the review is closed', async () => {
+  const { harness } = await openCopy({ last: LAST }, DEVELOPMENT);
+  const listPreviews = async () =>
+    (await harness.call('jobs.list', {})).filter(({ dryRun }) => dryRun).map(({ jobId }) => jobId);
+  const [first] = await listPreviews();
+
+  await click('Refresh');
+  await waitFor(async () => expect(await listPreviews()).not.toContain(first));
+  await waitForPlan();
+  expect(await listPreviews()).toHaveLength(1);
+
+  await click(/^Copy 1 znode/);
+  await waitFor(async () => expect(await listPreviews()).toEqual([]));
+});
+
 test('a marked setting of a row that was never shown is named, and kept', async () => {
   const { read } = await openLongCopy({ marks: [{ znode: 'last', key: 'host' }] });
   await waitForText('host in /b/last');

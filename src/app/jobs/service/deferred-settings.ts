@@ -11,6 +11,8 @@ import { isSecretPath } from '#core/values/znode-secrets.ts';
 
 /** A review lists the settings of any further values immediately. */
 export const MAX_DEFERRED_BYTES = 32 * 1024 * 1024;
+/** The records, stats and paths of a znode, without its values. */
+export const ZNODE_OVERHEAD_BYTES = 1_024;
 
 /** The data may be a view of a much larger buffer. */
 const copyData = (record: NodeRecord): NodeRecord => ({ ...record, data: record.data && new Uint8Array(record.data) });
@@ -46,7 +48,7 @@ export class DeferredSettings {
     // The masks of such a path depend on its siblings, which the job knows only while it passes them.
     if (a === null || b === null || values.absolutePaths.some((path) => isSecretPath(path))) return false;
 
-    const bytes = (a.data?.length ?? 0) + (b.data?.length ?? 0);
+    const bytes = ZNODE_OVERHEAD_BYTES + (a.data?.length ?? 0) + (b.data?.length ?? 0);
     if (this.#bytes + bytes > MAX_DEFERRED_BYTES) return false;
 
     const kept = { ...values, a: copyData(a), b: copyData(b) };

@@ -221,6 +221,13 @@ function usePartialWrites(list: DifferenceRows, getListing: () => ReviewListing 
   return { planning, preview };
 }
 
+/** The backend holds the compared values of a preview until its job is forgotten. An evicted job is already gone. */
+function forgetPreview(jobId: string): void {
+  useJobsStore()
+    .control(jobId, 'forget')
+    .catch(() => undefined);
+}
+
 export function useReviewPreview(getWork: () => ReviewableJobSpec) {
   const jobs = useJobsStore();
   const formats = useCustomFormatsStore();
@@ -236,12 +243,17 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
     await load(async (signal) => {
       const [next] = await Promise.all([runPreview(work, signal, (id) => (jobId.value = id)), formats.whenLoaded()]);
       if (!signal.aborted) await show(next, signal, isAfterRefusal);
+      if (listing.value?.job.jobId !== next.job.jobId) forgetPreview(next.job.jobId);
     });
   }
   const refresh = () => reload(false);
   const recheck = () => reload(true);
 
   watch(getWork, refresh, { immediate: true });
+  watch(
+    () => listing.value?.job.jobId,
+    (shownId, _, onCleanup) => void (shownId && onCleanup(() => forgetPreview(shownId))),
+  );
   // The backend keeps only the latest previews, and the diffs are read through this one.
   watch(
     () => onScreen.value && !isLoading.value && failure.value === null && !jobs.byId.has(jobId.value),

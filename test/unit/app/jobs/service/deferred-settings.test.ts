@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DeferredSettings, MAX_DEFERRED_BYTES } from '#app/jobs/service/deferred-settings.ts';
+import { DeferredSettings, MAX_DEFERRED_BYTES, ZNODE_OVERHEAD_BYTES } from '#app/jobs/service/deferred-settings.ts';
 import { runSlicedTaskWithoutPausing as run } from '#core/tasks/time-slicer.ts';
 import type { NodeRecord } from '#core/transfer/record.ts';
 import type { ComparedValues } from '#core/transfer/values/ports.ts';
@@ -28,6 +28,14 @@ test('a value whose masks depend on its siblings is listed immediately', () => {
 
 test('beyond the limit of bytes, values are listed immediately', () => {
   const compare = new DeferredSettings().defer(createRowComparer());
-  expect(run(compare(toValues('large', new Uint8Array(MAX_DEFERRED_BYTES), '')))).toEqual({ isDeferred: true });
+  const large = new Uint8Array(MAX_DEFERRED_BYTES - ZNODE_OVERHEAD_BYTES);
+  expect(run(compare(toValues('large', large, '')))).toEqual({ isDeferred: true });
   expect(run(compare(toValues('app', '{"a":1}', '{"a":2}'))).settings).toHaveLength(1);
+});
+
+test('the limit also bounds the number of znodes with tiny values', () => {
+  const compare = new DeferredSettings().defer(createRowComparer());
+  const values = toValues('app', 'a=1\n', 'a=2\n');
+  for (let n = 0; n < MAX_DEFERRED_BYTES / ZNODE_OVERHEAD_BYTES; n++) run(compare(values));
+  expect(run(compare(values)).settings).toHaveLength(1);
 });
