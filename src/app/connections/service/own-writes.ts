@@ -20,22 +20,20 @@ type AclVersion = Pick<Stat, 'czxid' | 'aversion'>;
 
 /** All paths include the chroot. */
 export class OwnWrites {
+  /** They are sorted, and searched from the end, because almost every zxid in question is a recent one. */
   #ranges: { readonly first: bigint; last: bigint }[] = [];
   readonly #deletionZxids = new Map<string, bigint>();
   readonly #acls = new Map<string, AclVersion>();
 
   readonly add = ({ zxid, deletedPaths, acl }: AppliedWrite): void => {
-    const latest = this.#ranges.at(-1);
-    if (latest?.last === zxid - 1n) latest.last = zxid;
-    else this.#ranges.push({ first: zxid, last: zxid });
-    if (this.#ranges.length > MAX_ZXID_RANGES) this.#ranges = this.#ranges.slice(MAX_ZXID_RANGES / 2);
-
+    this.#addZxid(zxid);
     for (const path of deletedPaths) setBounded(this.#deletionZxids, path, zxid);
     if (acl !== undefined) setBounded(this.#acls, acl.path, { czxid: acl.stat.czxid, aversion: acl.stat.aversion });
   };
 
   hasTransaction(zxid: bigint): boolean {
-    return this.#ranges.some(({ first, last }) => first <= zxid && zxid <= last);
+    const range = this.#ranges.findLast(({ first }) => first <= zxid);
+    return range !== undefined && zxid <= range.last;
   }
 
   /** A deleted ancestor counts too, because only the last paths of a large deletion are remembered. */
@@ -52,5 +50,16 @@ export class OwnWrites {
     this.#ranges = [];
     this.#deletionZxids.clear();
     this.#acls.clear();
+  }
+
+  /** The replies of different sessions can arrive out of order. */
+  #addZxid(zxid: bigint): void {
+    const at = this.#ranges.findLastIndex(({ first }) => first <= zxid);
+    const previous = this.#ranges[at];
+    if (previous === undefined || previous.last < zxid - 1n)
+      this.#ranges.splice(at + 1, 0, { first: zxid, last: zxid });
+    else if (previous.last < zxid) previous.last = zxid;
+
+    if (this.#ranges.length > MAX_ZXID_RANGES) this.#ranges = this.#ranges.slice(MAX_ZXID_RANGES / 2);
   }
 }

@@ -9,6 +9,13 @@ test("a transaction between two own ones is another client's", () => {
   expect([4n, 5n, 6n, 7n, 8n].filter((zxid) => writes.hasTransaction(zxid))).toEqual([5n, 6n, 8n]);
 });
 
+test('the replies of two sessions can arrive out of order', () => {
+  const writes = new OwnWrites();
+  for (const zxid of [8n, 3n, 9n, 5n, 4n, 8n, 1n]) writes.add({ zxid, deletedPaths: [] });
+  const zxids = Array.from({ length: 11 }, (_, at) => BigInt(at));
+  expect(zxids.filter((zxid) => writes.hasTransaction(zxid))).toEqual([1n, 3n, 4n, 5n, 8n, 9n]);
+});
+
 test('a large deletion still covers its first znode, but not one that was created afterwards', () => {
   const writes = new OwnWrites();
   for (let at = 1; at <= 30_000; at++) writes.add({ zxid: BigInt(100 + at), deletedPaths: [`/a/${at}`] });
