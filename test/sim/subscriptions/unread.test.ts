@@ -1,6 +1,9 @@
 /** Tests unread changes from the window's stores to the embedded server, with the requests that they cost. */
 
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { ref, toRaw, watchEffect, type Ref } from 'vue';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { isWindowVisible } from '#app/shared/view/base/window-visibility.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { useBookmarksStore } from '#app/workbench/view/stores/bookmarks.ts';
@@ -9,6 +12,7 @@ import { useUnreadStore } from '#app/znodes/view/stores/unread.ts';
 import { MAX_FOLLOWED_ZNODES } from '#app/znodes/view/unread/tracker.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
+import { mount } from '../../unit/app/shared/view/connected-stores.ts';
 import { toUtf8Bytes } from '../../unit/app/shared/view/fake-api.ts';
 import '../../unit/app/shared/view/load-features.ts';
 import { OWNER_ACL, SubscriptionWorld } from './world.ts';
@@ -37,7 +41,10 @@ async function start(paths: readonly string[], chroot = '') {
   };
   async function open(path: string): Promise<void> {
     workbench.openNode(connectionId, path, true);
-    world.openEditor(path, () => workbench.activePath(connectionId) === path);
+    // As in the window, a tab learns that it is shown only when its component is updated.
+    const isShown = ref(true);
+    mount(() => watchEffect(() => (isShown.value = workbench.activePath(connectionId) === path)));
+    world.openEditor(path, () => isShown.value);
     await world.advance(1_000);
   }
   async function addFavourites(favourites: string[]): Promise<void> {
@@ -96,6 +103,39 @@ test('a minute at rest reads 100 stats and no value, and none while the setting 
   await vi.dynamicImportSettled();
   expect(await world.recordRequests(() => world.advance(60_000))).toEqual([]);
   expect(listMarks()).toEqual({});
+});
+
+test('a hidden window reads no stats until it gets the focus, which can precede its visibility', async () => {
+  const { world, listMarks, addFavourites } = await start(['/a']);
+  const isVisible = toRaw(isWindowVisible) as Ref<boolean>;
+  onTestFinished(() => void (isVisible.value = true));
+  await addFavourites(['/a']);
+  isVisible.value = false;
+  await world.set('/a', 'two');
+  expect(await world.recordRequests(() => world.advance(61_000))).toEqual([]);
+
+  window.dispatchEvent(new Event('focus'));
+  await world.advance(10);
+  isVisible.value = true;
+  await world.advance(1_000);
+  expect(listMarks()).toEqual({ '/a': 'changed' });
+});
+
+test('closing a connection that another window shows keeps what was seen of its favourites', async () => {
+  const { world, connectionId, addFavourites } = await start(['/a', '/b']);
+  const listStoredPaths = async () => {
+    const { favourites } = await world.run(getBackend().call('unread.load', { connectionId, knownLineage: null }));
+    return favourites.map(({ path }) => path);
+  };
+  await addFavourites(['/a', '/b']);
+  useBookmarksStore().toggleFavourite(connectionId, '/b');
+  await world.advance(1_000);
+  expect(await listStoredPaths()).toEqual(['/a']);
+
+  replaceNextResult('connections.close', null);
+  await world.run(useConnectionsStore().close(connectionId));
+  await world.advance(1_000);
+  expect(await listStoredPaths()).toEqual(['/a']);
 });
 
 test.for(['', '/root'])("the app's own writes get no mark, with the chroot '%s'", async (chroot) => {
@@ -201,6 +241,27 @@ test('a session on another ensemble starts without marks', async () => {
   world.network.setDown(false);
   await world.advance(10_000);
   expect(listMarks()).toEqual({});
+});
+
+test("on another ensemble, a background tab's old value neither gets a mark nor hides a change", async () => {
+  const { world, connectionId, listMarks, open } = await start(['/a', '/b']);
+  const workbench = useWorkbenchStore();
+  const value = await world.run(getBackend().call('node.read', { connectionId, path: '/a' }));
+  replaceNextResult('node.read', { ...value, stat: { ...value.stat, czxid: 1_000n, mzxid: 1_000n } });
+  await open('/a');
+  await open('/b');
+  replaceNextResult('unread.load', { lineage: 'other', favourites: [] });
+  world.network.setDown(true);
+  await world.advance(2_000);
+  world.network.setDown(false);
+  await world.advance(10_000);
+
+  workbench.openNode(connectionId, '/a');
+  await world.advance(1_000);
+  expect(listMarks()).toEqual({});
+  await world.set('/a', 'two');
+  await world.advance(3_000);
+  expect(listMarks()).toEqual({ '/a': 'changed' });
 });
 
 test('a watch that reports too many znodes displaces the oldest marks, but not that of a favourite', async () => {

@@ -48,7 +48,7 @@ export function startStatPoller({ connectionId, tracker, isLive, getPaths }: Pol
   }
 
   function runRound(): void {
-    if (!canRead() || !isWindowVisible.value) return;
+    if (!canRead()) return;
     if (!tracker.isLoaded) tracker.load();
     request();
   }
@@ -61,6 +61,7 @@ export function startStatPoller({ connectionId, tracker, isLive, getPaths }: Pol
     },
     { immediate: true },
   );
+  // A restored window can get the focus before it counts as visible.
   const runThrottledRound = useThrottleFn(runRound, FOCUS_INTERVAL_MS, true);
   useEventListener(window, 'focus', () => void runThrottledRound());
 

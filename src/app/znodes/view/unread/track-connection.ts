@@ -63,7 +63,9 @@ function followEditors(
       }
 
       for (const [path, state] of now) {
-        const isNew = state !== before?.get(path);
+        // A tab that returns to the front still has its old value, which may even be from another ensemble.
+        const isReturning = before?.has(path) === false && tracker.isFollowed(path);
+        const isNew = state !== before?.get(path) && !isReturning;
         if (isNew && typeof state === 'object') tracker.follow(path, toObservation(state));
         // The editor does not know the zxid at which the znode was missing.
         if (isNew && state === 'missing') read([path]);
@@ -96,12 +98,15 @@ function followWatchEvent(entry: EventFeedEntry, tracker: UnreadTracker, read: R
   else if (afterStat !== undefined) tracker.follow(path, toObservation(afterStat), getStampBefore(entry, afterStat));
 }
 
-/** Returns the favourites, which are null until they have been loaded. */
+/** Returns the favourites, or null while they are unknown. An empty list would delete their stored state. */
 function useFavourites(connectionId: string): Readonly<Ref<readonly string[] | null>> {
   const bookmarks = useBookmarksStore();
+  const connections = useConnectionsStore();
   const isLoaded = shallowRef(false);
   if (!isViewer()) void bookmarks.waitUntilLoaded(connectionId).then(() => (isLoaded.value = true));
-  return computed(() => (isLoaded.value ? bookmarks.of(connectionId).favourites : null));
+  return computed(() =>
+    isLoaded.value && connections.byId.has(connectionId) ? bookmarks.of(connectionId).favourites : null,
+  );
 }
 
 /** Tracks a live connection until the current effect scope ends. */

@@ -30,7 +30,7 @@ export const MAX_FOLLOWED_ZNODES = 2_000;
 
 export interface TrackerDeps {
   readonly connectionId: string;
-  /** Returns null until the favourites have been loaded. */
+  /** Returns null while the favourites are unknown. */
   readonly getFavourites: () => readonly string[] | null;
   /** The open tabs and favourites, which the limit on followed znodes spares. */
   readonly getPolledPaths: () => readonly string[];
