@@ -103,6 +103,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unread ch
     await waitForNoMarks(page);
     expect(await getFavourites(page).count()).toBe(0);
 
+    await navigateToNode(page, '/starred');
+    await runPaletteCommand(page, 'Label favourite…');
+    await page.getByRole('dialog').getByRole('textbox').fill('Orders pool');
+    await page.keyboard.press('Enter');
+    await getTab(page, 'Overview').click();
     await other.delete('/starred');
     await other.create('/starred', 'pool.max=90');
     await other.delete('/own');
@@ -110,14 +115,28 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unread ch
     await getFavourites(page)
       .getByRole('button', { name: /own.*Deleted/ })
       .waitFor();
+    await getMark(getTreeRow(page, '/'), 'childDeleted').waitFor();
     expect(await findAxeViolations(page)).toEqual([]);
     await captureScreenshotVariants(app, page, 'unread-favourites');
     await getFavourites(page)
-      .getByRole('button', { name: /starred.*Recreated/ })
+      .getByRole('button', { name: /Orders pool.*starred.*Recreated/ })
       .click();
     await getZnodeDetailPane(page, '/starred').getByRole('tab', { name: 'History', selected: true }).waitFor();
     await runPaletteCommand(page, 'Clear all unread changes');
     await waitForNoMarks(page);
+
+    // History compares with the value that was last seen, and not with the one before the last write.
+    await clickTreeRowMenuItem(page, '/watched/db', 'Label favourite…');
+    await page.getByRole('dialog').getByRole('textbox').fill('Database');
+    await page.keyboard.press('Enter');
+    await getTab(page, 'Overview').click();
+    for (const max of [81, 82]) {
+      await other.set('/watched/db', `pool.max=${max}`);
+      await page.getByRole('region', { name: 'Panel' }).getByText(String(max), { exact: true }).first().waitFor();
+    }
+    await getFavourites(page).getByRole('button', { name: 'Database' }).click();
+    const detail = page.locator('.timeline .detail').filter({ visible: true });
+    await retryUntilPasses(async () => expect(await detail.innerText()).toMatch(/max=80[^]*max=82/));
     expect(opened.complaints).toEqual([]);
   });
 });

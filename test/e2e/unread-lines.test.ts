@@ -131,6 +131,19 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unread ch
     expect((await suite.other.get(path)).data.toString()).toBe(`mine=1\n${theirs.replace('retries=3', 'retries=4')}`);
   });
 
+  test('a button goes to each marked line of a long value in turn', async () => {
+    const value = Array.from({ length: 300 }, (_, at) => `key${at + 1}=old\n`).join('');
+    const { page, app } = await openValue('/long.properties', value, 'key1=old');
+    await suite.other.set('/long.properties', value.replace(/(?<=key(150|290)=)old/g, 'new'));
+    for (const line of [150, 290, 150]) {
+      await getBar(page)
+        .getByRole('button', { name: `Go to line ${line}` })
+        .click();
+      await ui.waitForEditorText(page, '/long.properties', `key${line}=new`);
+    }
+    await captureScreenshotVariants(app, page, 'unread-lines-long');
+  });
+
   test('a heartbeat gets a note instead of marks', async () => {
     const { page } = await openValue('/heartbeat', 'beat=0', 'beat=0');
     for (let beat = 1; beat <= 12; beat++) await suite.other.set('/heartbeat', `beat=${beat}`);
@@ -186,7 +199,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unread ch
     await ui.waitForEditorText(viewer.page, '/shared.properties', 'pool.max=20');
     await suite.other.set('/shared.properties', PROPERTIES.replace('20', '80'));
     await expectChange(viewer.page, '1 setting changed at TIME', ['Line 2: was 20, TIME']);
-    expect(await getBar(viewer.page).getByRole('button').allInnerTexts()).toEqual(['Dismiss']);
+    expect(await getBar(viewer.page).getByRole('button').allInnerTexts()).toEqual(['Go to line 2', 'Dismiss']);
   });
 
   test('Go to path finds a favourite by its label, until the label is removed', async () => {

@@ -137,12 +137,38 @@ test('a watch marks the ancestors of a change, but not of an ephemeral znode or 
   await world.advance(2_000);
 
   expect(listMarks()).toEqual({ '/w/config/a': 'changed', '/w/live/beat': 'often', '/w/starred': 'changed' });
-  expect(['/w/config', '/w/live'].map((path) => unread.getMark(connectionId, path, true))).toEqual([
+  expect(['/w/config', '/w/live'].map((path) => unread.getMark(connectionId, path, 'collapsed'))).toEqual([
     'below',
     undefined,
   ]);
   unread.dismissAll();
   expect(listMarks()).toEqual({});
+});
+
+test('a watch marks no item of a queue that comes or goes, unless it was opened', async () => {
+  const [taken, opened, edited, added] = ['/q/n-0000000001', '/q/n-0000000002', '/q/n-0000000003', '/q/n-0000000004'];
+  const { world, connectionId, unread, open, watch } = await start(['/q', taken, opened, edited]);
+  await open(opened);
+  await open('/q');
+  await watch('/q');
+  await world.create(added, '/q/settings');
+  await world.set(edited, 'two');
+  for (const path of [taken, opened]) await world.delete(path);
+  await world.advance(3_000);
+
+  expect(unread.listMarkedPaths(connectionId).toSorted()).toEqual([opened, edited, '/q/settings']);
+});
+
+test('an expanded row is marked for a deleted child, but not for one that has its own row', async () => {
+  const { world, connectionId, unread, watch } = await start(['/w', '/w/a', '/w/b']);
+  await watch('/w');
+  await world.set('/w/a', 'two');
+  await world.advance(3_000);
+  expect(unread.getMark(connectionId, '/w', 'expanded')).toBeUndefined();
+
+  await world.delete('/w/b');
+  await world.advance(3_000);
+  expect(unread.getMark(connectionId, '/w', 'expanded')).toBe('childDeleted');
 });
 
 test('a mark survives an outage, and a change during it is found on reconnecting', async () => {

@@ -167,6 +167,7 @@ useNodeSaveAction({
         :tab="tab"
         :change="unreadChange"
         @decorate="unreadLines = $event"
+        @go-to="editor?.goTo($event, 1)"
       />
       <ValueLayerBar
         v-if="model.showsLayerBar"

@@ -97,7 +97,8 @@ function itemOf(row: number): TreeRowViewModel {
   return buildTreeRowViewModel(tree, row);
 }
 
-const getUnreadMark = ({ path, expanded }: TreeRowViewModel) => unread.getMark(connectionId, path, !expanded);
+const getUnreadMark = ({ path, expanded }: TreeRowViewModel) =>
+  unread.getMark(connectionId, path, expanded ? 'expanded' : 'collapsed');
 
 /** Returns the screen-reader label of a row, including the meaning of its icons. */
 function getAriaLabel(view: TreeRowViewModel): string | undefined {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A diamond for an unread change, hollow if the change is below a collapsed row. A znode that changes often has a wave. */
+/** A diamond for an unread change, hollow if the change is below the row. A znode that changes often has a wave. */
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { UnreadMarkKind } from './stores/unread.ts';
 
@@ -33,6 +33,7 @@ svg {
 }
 
 .below svg,
+.childDeleted svg,
 .often svg {
   fill: none;
 }

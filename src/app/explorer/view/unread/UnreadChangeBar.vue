@@ -25,7 +25,7 @@ import { useLineMarks } from './use-line-marks.ts';
 const MAX_SPOKEN_LINES = 50;
 
 const { tab, change } = defineProps<{ tab: ZnodeTab; change: UnreadChange }>();
-const emit = defineEmits<{ decorate: [decorations: TextDecorations | null] }>();
+const emit = defineEmits<{ decorate: [decorations: TextDecorations | null]; goTo: [line: number] }>();
 const { t, count } = useText();
 const { shortTime } = useFormat();
 const app = useAppStore();
@@ -85,6 +85,13 @@ watchEffect(() => {
 });
 onBeforeUnmount(() => emit('decorate', null));
 
+/** The marked line after the cursor, or else the first one. In a long value, all marks can be out of sight. */
+const nextLine = computed(() => {
+  const { cursor } = tab.data;
+  const cursorLine = cursor !== null && 'line' in cursor ? cursor.line : 0;
+  return (markedLines.value.find(({ number }) => number > cursorLine) ?? markedLines.value[0])?.number;
+});
+
 function showInHistory(): void {
   const isComparable = hasOldValue.value && change.seen !== null && stat.value !== undefined;
   const compared = isComparable ? { from: change.seen.mzxid, to: stat.value.mzxid } : undefined;
@@ -109,6 +116,9 @@ function dismiss(): void {
           {{ count('lineMarks.more', markedLines.length - MAX_SPOKEN_LINES) }}
         </li>
       </ul>
+      <Button v-if="nextLine !== undefined" size="small" variant="ghost" @click="emit('goTo', nextLine)">
+        {{ t('lineMarks.goToLine', { line: nextLine }) }}
+      </Button>
       <Button v-if="!isViewer()" size="small" variant="ghost" @click="showInHistory">
         {{ t('lineMarks.showInHistory') }}
       </Button>

@@ -10,7 +10,7 @@ import type { UnreadChange } from '../../core/unread-changes.ts';
 import type { UnreadTracker } from '../unread/tracker.ts';
 
 /** What a tab or a row shows. `below` stands for a change in a collapsed subtree. */
-export type UnreadMarkKind = UnreadChange['kind'] | 'often' | 'below';
+export type UnreadMarkKind = UnreadChange['kind'] | 'often' | 'below' | 'childDeleted';
 
 export const useUnreadStore = defineStore('unread', () => {
   const app = useAppStore();
@@ -22,10 +22,14 @@ export const useUnreadStore = defineStore('unread', () => {
   const get = (connectionId: string, path: string): UnreadChange | null =>
     trackers.get(connectionId)?.changes.get(path) ?? null;
 
-  function getMark(connectionId: string, path: string, isCollapsed = false): UnreadMarkKind | undefined {
+  /** @param row The state of the znode's row in the tree. A tab has none, and shows no change below it. */
+  function getMark(connectionId: string, path: string, row?: 'collapsed' | 'expanded'): UnreadMarkKind | undefined {
     const change = get(connectionId, path);
     if (change?.changesOften === false) return change.kind;
-    if (isCollapsed && trackers.get(connectionId)?.markedAncestors.value.has(path)) return 'below';
+
+    const tracker = trackers.get(connectionId);
+    if (row === 'collapsed' && tracker?.markedAncestors.value.has(path)) return 'below';
+    if (row === 'expanded' && tracker?.parentsOfDeleted.value.has(path)) return 'childDeleted';
     return change === null ? undefined : 'often';
   }
 

@@ -3,7 +3,7 @@
 import { useWindowFocus } from '@vueuse/core';
 import { computed, onScopeDispose, shallowRef, watch, type Ref } from 'vue';
 import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
-import { isInSubtree } from '#core/model/znode-path.ts';
+import { getZnodeName, isInSubtree, splitSequenceSuffix } from '#core/model/znode-path.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { createStableComputed } from '#app/shared/view/base/stable-computed.ts';
 import { isViewer } from '#app/shared/view/base/viewer.ts';
@@ -89,6 +89,10 @@ function getStampBefore({ type, beforeStat }: EventFeedEntry, after: Stat): Znod
 function followWatchEvent(entry: EventFeedEntry, tracker: UnreadTracker, read: RequestStats): void {
   const { path, type, watchId, beforeStat, afterStat } = entry;
   if (path === null || watchId === null || !['NodeCreated', 'NodeDataChanged', 'NodeDeleted'].includes(type)) return;
+
+  // The items of a queue come and go faster than a user can visit them, and would bury all other marks.
+  const isSequential = splitSequenceSuffix(getZnodeName(path)) !== null;
+  if (isSequential && type !== 'NodeDataChanged' && !tracker.isFollowed(path)) return;
 
   if (type === 'NodeDeleted' && beforeStat !== undefined)
     tracker.follow(path, { stamp: null, zxid: entry.zxid ?? beforeStat.mzxid }, toStamp(beforeStat));

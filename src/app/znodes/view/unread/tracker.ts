@@ -5,7 +5,7 @@
 
 import { computed, shallowReactive } from 'vue';
 import type { Stat } from '#core/model/stat.ts';
-import { listPathsFromRoot } from '#core/model/znode-path.ts';
+import { getParentPath, listPathsFromRoot } from '#core/model/znode-path.ts';
 import { isViewer } from '#app/shared/view/base/viewer.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import type { ObservedChange } from '../../contract/unread.ts';
@@ -59,6 +59,10 @@ export class UnreadTracker {
   readonly markedPaths = computed(() => [...this.changes].flatMap(([path, each]) => (each.changesOften ? [] : path)));
   readonly markedAncestors = computed(
     () => new Set(this.markedPaths.value.flatMap((path) => listPathsFromRoot(path).slice(0, -1))),
+  );
+  /** A deleted znode has no row, so the row of its parent has the mark. */
+  readonly parentsOfDeleted = computed(
+    () => new Set([...this.changes].flatMap(([path, { kind }]) => (kind === 'deleted' ? [getParentPath(path)] : []))),
   );
   /** Whether the ensemble of the current session is known. */
   isLoaded = false;

@@ -60,6 +60,7 @@ p {
 
 .actions {
   display: flex;
+  flex-wrap: wrap;
   gap: var(--s-1);
 }
 </style>

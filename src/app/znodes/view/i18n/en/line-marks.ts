@@ -15,6 +15,7 @@ export const lineMarksMessages = {
   at: 'at {time}',
   lastAt: 'in {n} writes, the last at {time}',
   by: 'by {time}',
+  goToLine: 'Go to line {line}',
   showInHistory: 'Show in History',
   dismiss: 'Dismiss',
   was: 'was {old}, {time}',

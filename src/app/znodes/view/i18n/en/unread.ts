@@ -8,6 +8,7 @@ export const unreadMessages = {
     recreated: 'Recreated since you last saw it',
     deleted: 'Deleted since you last saw it',
     below: 'Unread change below',
+    childDeleted: 'Child deleted since you last looked',
     often: 'Changes often',
   },
   setting: 'Mark unread changes',

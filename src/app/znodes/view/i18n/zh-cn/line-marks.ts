@@ -18,6 +18,7 @@ export const lineMarksMessages: TranslationOf<typeof enLineMarks> = {
   at: '{time}',
   lastAt: '共写入 {n} 次，最后一次在 {time}',
   by: '不晚于 {time}',
+  goToLine: '转到第 {line} 行',
   showInHistory: '在历史中查看',
   dismiss: '标为已读',
   was: '原为 {old}，{time}',

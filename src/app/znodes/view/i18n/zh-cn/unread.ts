@@ -11,6 +11,7 @@ export const unreadMessages: TranslationOf<typeof en> = {
     recreated: '上次查看后已重建',
     deleted: '上次查看后已删除',
     below: '子树中有未读变更',
+    childDeleted: '上次查看后有子节点被删除',
     often: '频繁变化',
   },
   setting: '标记未读变更',
