@@ -146,7 +146,10 @@ test('a watch marks the ancestors of a change, but not of an ephemeral znode or 
 });
 
 test('a watch marks no item of a queue that comes or goes, unless it was opened', async () => {
-  const [taken, opened, edited, added] = ['/q/n-0000000001', '/q/n-0000000002', '/q/n-0000000003', '/q/n-0000000004'];
+  const taken = '/q/n-0000000001';
+  const opened = '/q/n-0000000002';
+  const edited = '/q/n-0000000003';
+  const added = '/q/n-0000000004';
   const { world, connectionId, unread, open, watch } = await start(['/q', taken, opened, edited]);
   await open(opened);
   await open('/q');
