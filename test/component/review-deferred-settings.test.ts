@@ -1,5 +1,6 @@
 /** Tests the rows of a long review whose settings are loaded only when they are needed. */
 
+import { DOMWrapper } from '@vue/test-utils';
 import { expect, test, vi } from 'vitest';
 import { ROWS_PER_LOAD } from '#app/compare/view/review/use-deferred-settings.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
@@ -41,6 +42,33 @@ test('a filter whose settings cannot be loaded reports the failure, and neither 
   await waitForText('no settings');
   expect(document.body.textContent).not.toMatch(/No match/i);
   expect(await isDisabled(APPLY)).toBe(true);
+});
+
+async function copySelectedRows(): Promise<void> {
+  const list = new DOMWrapper(document.querySelector('.difference-table [role=listbox]'));
+  await navigator.clipboard.writeText('');
+  await list.trigger('keydown', { key: 'c', code: 'KeyC', ctrlKey: true });
+}
+
+test('a copy of the selected rows has the settings of a row that was never shown', async () => {
+  await openLongCopy();
+  await copySelectedRows();
+  await waitFor(async () => expect(await navigator.clipboard.readText()).not.toBe(''));
+
+  const lines = (await navigator.clipboard.readText()).split('\n');
+  expect(lines.slice(-3)).toEqual([
+    expect.stringMatching(/^last\t.*2 settings/),
+    expect.stringMatching(/^pool\t.*\t2\t1\t$/),
+    expect.stringMatching(/^host\t.*\tb\ta\t$/),
+  ]);
+});
+
+test('a copy whose settings cannot be loaded reports the failure, and copies nothing', async () => {
+  await openLongCopy();
+  vi.spyOn(useJobsStore(), 'listSettings').mockRejectedValue(new Error('no settings'));
+  await copySelectedRows();
+  await waitForText('Cannot read the selected rows');
+  expect(await navigator.clipboard.readText()).toBe('');
 });
 
 test('a cleared setting stays cleared after a refresh', async () => {

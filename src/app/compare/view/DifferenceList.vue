@@ -25,6 +25,7 @@ const {
   columns,
   checkStateOf,
   isInSelectAll = undefined,
+  loadChecked = undefined,
   partNameOf = undefined,
   root,
 } = defineProps<{
@@ -34,6 +35,7 @@ const {
   /** Returns undefined for a row without a checkbox. Without it, no row has one. */
   checkStateOf: ((row: Row) => SelectionState | undefined) | undefined;
   isInSelectAll?: ((row: Row) => boolean) | undefined;
+  loadChecked?: (() => Promise<void> | undefined) | undefined;
   /** Names a row that is a part of the znode above it. The slot `part` draws that name instead of the path. */
   partNameOf?: ((row: Row) => string | undefined) | undefined;
   /** The path to show in the row of the subtree's root. */
@@ -173,6 +175,7 @@ function onKey(event: KeyboardEvent): void {
     :rows="rows"
     :check-state-of="checkStateOf && getCheckState"
     :check-all-label="t('compare.selectAll')"
+    :load-checked="loadChecked"
     @update:active="onMove"
     @check-all="checkAll(checkState !== 'all')"
     @click="(_row, at, event) => onClick(at, event)"

@@ -24,6 +24,7 @@ const {
   sides,
   notes,
   readValues = undefined,
+  loadChecked = undefined,
 } = defineProps<{
   tableId: string;
   rows: readonly CompareRow[];
@@ -31,6 +32,7 @@ const {
   sides: readonly [ComparisonSide, ComparisonSide];
   notes: readonly NoteColumn[];
   readValues?: ValuesReader | undefined;
+  loadChecked?: (() => Promise<void> | undefined) | undefined;
   checkStateOf: ((row: CompareRow) => SelectionState | undefined) | undefined;
   isInSelectAll?: ((row: CompareRow) => boolean) | undefined;
 }>();
@@ -136,6 +138,7 @@ function getPartName(row: CompareRow): string | undefined {
     :rows="rows"
     :check-state-of="checkStateOf"
     :is-in-select-all="isInSelectAll"
+    :load-checked="loadChecked"
     :part-name-of="getPartName"
     :root="root"
     @check="emit('check', $event)"

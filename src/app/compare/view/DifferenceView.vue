@@ -20,6 +20,7 @@ const {
   list,
   hidesRows,
   readValues = undefined,
+  loadChecked = undefined,
 } = defineProps<{
   tableId: 'compare' | 'review' | 'preview';
   /** Without `getCheckState`, the rows have no checkboxes. */
@@ -29,6 +30,8 @@ const {
   notes: readonly NoteColumn[];
   /** Reads the values without settings for their rows. Another function discards what this one has read. */
   readValues?: ValuesReader | undefined;
+  /** Adds the missing parts of the checked rows before a copy. Returns undefined if none is missing. */
+  loadChecked?: (() => Promise<void> | undefined) | undefined;
   hidesDiff?: boolean | undefined;
   /** Whether the slot `empty` replaces the rows. */
   hidesRows?: boolean | undefined;
@@ -70,6 +73,7 @@ function check(change: TickChange): void {
         :sides="sides"
         :notes="notes"
         :read-values="readValues"
+        :load-checked="loadChecked"
         :check-state-of="list.getCheckState"
         :is-in-select-all="list.isInSelectAll"
         @check="isLocked || check($event)"

@@ -55,7 +55,7 @@ const work = computed(() => request.work);
 const state = useReviewPreview(() => work.value);
 const { listing, list, sides, planning, runningJob, isLoading } = state;
 const { pathFilter } = list;
-const { shownRange, isFiltering, failure: settingsFailure } = state.deferredSettings;
+const { shownRange, isFiltering, loadChecked, failure: settingsFailure } = state.deferredSettings;
 const isComparing = computed(() => isLoading.value || (isFiltering.value && settingsFailure.value === null));
 const applying = useReviewApply({
   ...state,
@@ -185,6 +185,7 @@ function goBack(): void {
         :sides="sides"
         :notes="columns"
         :read-values="readValues"
+        :load-checked="loadChecked"
         :is-locked="busy"
         @checked="applying.failure.value = null"
         @shown="shownRange = $event"

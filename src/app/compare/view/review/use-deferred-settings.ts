@@ -55,6 +55,11 @@ export function useDeferredSettings(
     if (jobId === getJobId() && byPath.size > 0) items.value = addSettings(items.value, byPath);
   }
 
+  function loadChecked(): Promise<void> | undefined {
+    const rows = items.value.filter((row) => isDeferred(row) && list.selected.value.has(row.path));
+    return rows.length === 0 ? undefined : listSettings(rows);
+  }
+
   /** Returns the rows whose settings are loaded next: those on the screen, and then the others for the filter. */
   const needed = computed(() => {
     const [first, last] = shownRange.value;
@@ -75,5 +80,6 @@ export function useDeferredSettings(
       void load(() => listSettings(rows));
   });
 
-  return { shownRange, hasDeferred, isFiltering, failure, listSettings, listAll: () => listSettings(items.value) };
+  const listAll = () => listSettings(items.value);
+  return { shownRange, hasDeferred, isFiltering, failure, listSettings, listAll, loadChecked };
 }

@@ -29,6 +29,7 @@ const {
   rowCount = undefined,
   order = null,
   listChecked = undefined,
+  loadChecked = undefined,
   readTexts = undefined,
 } = defineProps<{
   /** The name under which the user's choices are remembered, or null if the columns depend on the data. */
@@ -45,6 +46,8 @@ const {
   order?: TableSortOrder | null | undefined;
   /** Returns the checked rows, including those that are not rendered. */
   listChecked?: (() => readonly unknown[]) | undefined;
+  /** Adds the missing parts of the checked rows before a copy. Returns undefined if none is missing. */
+  loadChecked?: (() => Promise<void> | undefined) | undefined;
   /** Reads the cells of the checked rows for a copy, if the table loads them only while they are visible. */
   readTexts?: ((rows: readonly never[]) => Promise<CellTexts<never>>) | undefined;
 }>();
@@ -67,6 +70,7 @@ const { menu, ...tableMenu } = useTableMenu({
   layout,
   isVirtual: () => virtual === true,
   listChecked: () => listChecked?.() ?? [],
+  loadChecked: () => loadChecked?.(),
   readTexts: (rows) => readTexts?.(rows),
 });
 const isResizing = ref<boolean>(false);

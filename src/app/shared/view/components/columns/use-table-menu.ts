@@ -1,6 +1,6 @@
 /** Opens the menu of a table, and copies its rows. */
 
-import { shallowRef, type Ref } from 'vue';
+import { nextTick, shallowRef, type Ref } from 'vue';
 import { isTextField } from '../../base/edit-commands.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { getPressedShortcut } from '../../stores/commands.ts';
@@ -30,6 +30,8 @@ export interface TableMenuSource {
   readonly layout: ColumnLayout;
   readonly isVirtual: () => boolean;
   readonly listChecked: () => readonly unknown[];
+  /** Returns undefined if no checked row is missing from the table. */
+  readonly loadChecked: () => Promise<void> | undefined;
   /** Returns undefined if the table has the texts of all its rows. */
   readonly readTexts: (rows: readonly never[]) => Promise<CellTexts<never>> | undefined;
 }
@@ -39,7 +41,7 @@ const isAboutText = ({ target, currentTarget }: Event): boolean =>
   isTextField(target) ||
   (getSelection()?.isCollapsed === false && (currentTarget as Node).contains(getSelection()?.anchorNode ?? null));
 
-export function useTableMenu({ frame, layout, isVirtual, listChecked, readTexts }: TableMenuSource) {
+export function useTableMenu({ frame, layout, isVirtual, listChecked, loadChecked, readTexts }: TableMenuSource) {
   const { t } = useText();
   const toasts = useToastsStore();
   const copyText = useCopyToClipboard();
@@ -56,6 +58,10 @@ export function useTableMenu({ frame, layout, isVirtual, listChecked, readTexts 
   }
 
   async function copyChecked(): Promise<void> {
+    const loading = loadChecked();
+    // The table gets the new rows with its next update.
+    if (loading !== undefined) await loading.then(() => nextTick());
+
     const checked = listChecked() as readonly never[];
     const rendered = listRows(`[aria-selected=true] > ${ROW}`);
     const reading = readTexts(checked);

@@ -22,6 +22,7 @@ const {
   checkStateOf = undefined,
   checkAllLabel = undefined,
   attributes = undefined,
+  loadChecked = undefined,
   readTexts = undefined,
 } = defineProps<{
   /** The name under which the user's choice of columns is remembered. */
@@ -40,6 +41,8 @@ const {
   checkStateOf?: ((row?: Row) => SelectionState | undefined) | undefined;
   checkAllLabel?: string | undefined;
   attributes?: ((row: Row) => Readonly<Record<string, unknown>>) | undefined;
+  /** Adds the missing parts of the checked rows before a copy. Returns undefined if none is missing. */
+  loadChecked?: (() => Promise<void> | undefined) | undefined;
   /** Reads the cells of the checked rows for a copy, if the parent loads them only while they are visible. */
   readTexts?: ((rows: readonly Row[]) => Promise<CellTexts<Row>>) | undefined;
 }>();
@@ -97,6 +100,7 @@ defineExpose({
     :columns="frameColumns"
     :order="order"
     :list-checked="listChecked"
+    :load-checked="loadChecked"
     :read-texts="readTexts"
     @update:order="emit('update:order', $event)"
   >
