@@ -1,14 +1,15 @@
 /** Tests the Watch events panel. */
 
 import { createPinia, setActivePinia } from 'pinia';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { h } from 'vue';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
+import { UpdatePacer } from '#app/shared/view/base/update-pacer.ts';
 import { useEventFeedStore } from '#app/watches/view/stores/feed.ts';
 import { useWatchesStore } from '#app/watches/view/stores/watches.ts';
 import WatchEventsPanel from '#app/watches/view/WatchEventsPanel.vue';
-import { waitFor, waitForText } from './support/controls.ts';
+import { click, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
 test('cleared events stay cleared after a reload', async () => {
@@ -24,6 +25,32 @@ test('cleared events stay cleared after a reload', async () => {
   expect(reloaded).not.toBe(feed);
   expect(reloaded.clearedSeq(connectionId)).toBe(feed.log(connectionId).lastSeq);
   expect(reloaded.clearedSeq('another')).toBe(0);
+});
+
+test.each([
+  ['also removes the events that wait for the next update', false],
+  ['keeps the events that have arrived during a pause', true],
+])('Clear %s', async (_name, isPaused) => {
+  const { harness, connectionId, show, create } = await openWindow();
+  onTestFinished(() => sessionStorage.clear());
+  const feed = useEventFeedStore();
+  async function createAndReceive(path: string): Promise<number> {
+    create(path, 'world:anyone:cdrwa');
+    await harness.clock.advance(1_000);
+    await waitFor(() => expect(feed.log(connectionId).rows.at(-1)).toMatchObject({ path }));
+    return feed.log(connectionId).lastSeq;
+  }
+  await show(() => h(WatchEventsPanel, { connectionId }));
+  await useWatchesStore().add(connectionId, '/', 'recursive');
+  const shownSeq = await createAndReceive('/shown');
+  await waitForText('/shown');
+
+  if (isPaused) await click('Pause');
+  const request = vi.spyOn(UpdatePacer.prototype, 'request').mockReturnValue();
+  onTestFinished(() => request.mockRestore());
+  const waitingSeq = await createAndReceive('/waiting');
+  await click(/^Clear/);
+  expect(feed.clearedSeq(connectionId)).toBe(isPaused ? shownSeq : waitingSeq);
 });
 
 test.each([

@@ -139,7 +139,8 @@ export function useWatchEvents(connectionId: string): WatchEventList {
     unseenCount,
     update,
     togglePause: () => update({ pausedLog: state.value.pausedLog === null ? liveLog.value : null }),
-    clear: () => feed.clear(connectionId, shownLog.value.lastSeq),
+    // Unless the list is paused, this includes the events that wait for the next update.
+    clear: () => feed.clear(connectionId, state.value.pausedLog?.lastSeq),
     exportCsv,
   };
 }
