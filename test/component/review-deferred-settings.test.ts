@@ -44,10 +44,11 @@ test('a filter whose settings cannot be loaded reports the failure, and neither 
   expect(await isDisabled(APPLY)).toBe(true);
 });
 
+const getList = () => new DOMWrapper(document.querySelector('.difference-table [role=listbox]'));
+
 async function copySelectedRows(): Promise<void> {
-  const list = new DOMWrapper(document.querySelector('.difference-table [role=listbox]'));
   await navigator.clipboard.writeText('');
-  await list.trigger('keydown', { key: 'c', code: 'KeyC', ctrlKey: true });
+  await getList().trigger('keydown', { key: 'c', code: 'KeyC', ctrlKey: true });
 }
 
 test('a copy of the selected rows has the settings of a row that was never shown', async () => {
@@ -69,6 +70,12 @@ test('a copy whose settings cannot be loaded reports the failure, and copies not
   await copySelectedRows();
   await waitForText('Cannot read the selected rows');
   expect(await navigator.clipboard.readText()).toBe('');
+});
+
+test('End reaches the last setting of a row that was never shown', async () => {
+  await openLongCopy();
+  await getList().trigger('keydown', { key: 'End' });
+  await waitFor(() => expect(getList().find('.active').text()).toMatch(/^host/));
 });
 
 test('a cleared setting stays cleared after a refresh', async () => {

@@ -90,11 +90,14 @@ watch(
       return found === -1 ? at : found;
     };
     const isCursorShown = active.value >= onScreen.first && active.value <= onScreen.last;
+    const isCursorLast = active.value === before.length - 1;
     const pinned = isCursorShown ? active.value : onScreen.first;
-    const addedAbove = follow(pinned) - pinned;
+    // After a jump to the end of the list, the parts of the last znodes must not land below the screen.
+    const staysAtEnd = onScreen.first > 0 && onScreen.last >= before.length - 1 && (isCursorLast || !isCursorShown);
+    const addedAbove = staysAtEnd ? now.length - before.length : follow(pinned) - pinned;
     if (addedAbove > 0) void nextTick(() => table.value?.shift(addedAbove));
 
-    active.value = follow(active.value);
+    active.value = staysAtEnd && isCursorLast ? now.length - 1 : follow(active.value);
     anchor = follow(anchor);
     rangeStart &&= follow(rangeStart);
   },
