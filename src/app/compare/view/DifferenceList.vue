@@ -25,6 +25,7 @@ const {
   columns,
   checkStateOf,
   isInSelectAll = undefined,
+  loadChecked = undefined,
   partNameOf = undefined,
   root,
 } = defineProps<{
@@ -34,6 +35,7 @@ const {
   /** Returns undefined for a row without a checkbox. Without it, no row has one. */
   checkStateOf: ((row: Row) => SelectionState | undefined) | undefined;
   isInSelectAll?: ((row: Row) => boolean) | undefined;
+  loadChecked?: (() => Promise<void> | undefined) | undefined;
   /** Names a row that is a part of the znode above it. The slot `part` draws that name instead of the path. */
   partNameOf?: ((row: Row) => string | undefined) | undefined;
   /** The path to show in the row of the subtree's root. */
@@ -88,11 +90,14 @@ watch(
       return found === -1 ? at : found;
     };
     const isCursorShown = active.value >= onScreen.first && active.value <= onScreen.last;
+    const isCursorLast = active.value === before.length - 1;
     const pinned = isCursorShown ? active.value : onScreen.first;
-    const addedAbove = follow(pinned) - pinned;
+    // After a jump to the end of the list, the parts of the last znodes must not land below the screen.
+    const staysAtEnd = onScreen.first > 0 && onScreen.last >= before.length - 1 && (isCursorLast || !isCursorShown);
+    const addedAbove = staysAtEnd ? now.length - before.length : follow(pinned) - pinned;
     if (addedAbove > 0) void nextTick(() => table.value?.shift(addedAbove));
 
-    active.value = follow(active.value);
+    active.value = staysAtEnd && isCursorLast ? now.length - 1 : follow(active.value);
     anchor = follow(anchor);
     rangeStart &&= follow(rangeStart);
   },
@@ -173,6 +178,7 @@ function onKey(event: KeyboardEvent): void {
     :rows="rows"
     :check-state-of="checkStateOf && getCheckState"
     :check-all-label="t('compare.selectAll')"
+    :load-checked="loadChecked"
     @update:active="onMove"
     @check-all="checkAll(checkState !== 'all')"
     @click="(_row, at, event) => onClick(at, event)"
