@@ -17,6 +17,7 @@ const NODE_PACKAGES = [
   'age-encryption',
   'birpc',
   'commander',
+  'minisearch',
   'tar-stream',
   'valibot',
   'ws',

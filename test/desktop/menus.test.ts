@@ -238,6 +238,11 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await dialog.getByRole('link', { name: "zkCli's default" }).click();
     const heading = dialog.getByRole('heading', { name: 'New znodes' });
     await retryUntilPasses(async () => expect((await heading.boundingBox())?.y).toBeLessThan(700));
+    await dialog.getByRole('searchbox').fill('keytab');
+    await dialog
+      .getByRole('button', { name: /Kerberos/ })
+      .first()
+      .waitFor();
     await closeDialog();
 
     await runMenuItem(session, 'alt+h', HELP.shortcuts);

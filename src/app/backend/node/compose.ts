@@ -5,14 +5,13 @@
  */
 
 import { setMaxListeners } from 'node:events';
-import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Logger } from '#core/base/logger.ts';
 import type { AccessSettings } from '../../connections/contract/access.ts';
 import type { ProfileEnvironment } from '../../connections/contract/connections.ts';
 import { CancelledError, UsageError } from '#core/model/errors.ts';
-import { toFileError } from '#platform/files/file-error.ts';
+import { openManual } from '../../help/node/manual-files.ts';
 import { localHomeDirectoryAccess } from '#platform/files/home-folder.ts';
 import { createArchivedChanges } from '../../history/node/archived-changes.ts';
 import { openCommandHistories, openWindowHistory } from '../../history/node/history-folders.ts';
@@ -268,12 +267,7 @@ function createPorts({
       archivedChanges: createArchivedChanges(dataDirectory),
     },
     runFilter: createFilterRunner(files.resources),
-    readManualPage(page) {
-      const file = join(files.root, 'docs', `${page}.md`);
-      return readFile(file, 'utf8').catch((error: unknown) => {
-        throw toFileError(file, error);
-      });
-    },
+    manual: openManual(join(files.root, 'docs')),
     ...(window === undefined ? {} : { window }),
   };
 }

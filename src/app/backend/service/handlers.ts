@@ -87,7 +87,8 @@ export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<
     // The handlers for the app itself, for connection profiles and for open connections.
     ...createAppHandlers(ports.app, deps.start, deps.settings, deps.notices),
     ...deps.window.handlers,
-    'window.manualPage': async ({ page }) => ({ markdown: (await ports.readManualPage?.(page)) ?? null }),
+    'window.manualPage': async ({ page }) => ({ markdown: (await ports.manual?.readPage(page)) ?? null }),
+    'window.searchManual': async ({ query }) => ({ hits: (await ports.manual?.search(query)) ?? [] }),
     ...createSecretsHandlers(ports.secrets, emit),
     ...createProfileHandlers(profiles, needs),
     ...createKerberosAndKubeLookupHandlers(ports, questions),

@@ -1,53 +1,117 @@
 <script setup lang="ts">
-/** Shows the manual that is installed with the app. It needs no network. */
-import { computed, nextTick, useTemplateRef, type VNodeChild } from 'vue';
+/** Shows and searches the manual that is installed with the app. It needs no network. */
+import { computed, nextTick, ref, useTemplateRef, watch, type VNodeChild } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import Dialog from '../../shared/view/components/base/Dialog.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
+import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
+import TextField from '../../shared/view/components/base/TextField.vue';
+import { MAX_MANUAL_QUERY_LENGTH } from '../../shared/contract/manual-limits.ts';
+import type { ManualHit } from '../../shared/contract/window.ts';
+import ManualHits from './ManualHits.vue';
 import type { ManualPageLocation } from './manual-links.ts';
 import { renderMarkdown } from './render-markdown.ts';
 import { useRequest } from '../../shared/view/base/use-request.ts';
 
+interface Visit extends ManualPageLocation {
+  /** The search whose results **Back** returns to. */
+  readonly foundBy?: string;
+}
+
 /** The navigation history. The last entry is the current location. */
-type Trail = readonly ManualPageLocation[];
+type Trail = readonly Visit[];
 
 const CONTENTS: ManualPageLocation = { page: 'README', anchor: '' };
 
-const { startPage = 'README' } = defineProps<{ startPage?: string }>();
+const { startPage = undefined, startQuery = '' } = defineProps<{ startPage?: string; startQuery?: string }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const app = useAppStore();
 const article = useTemplateRef<HTMLElement>('article');
+const field = useTemplateRef('field');
+const results = useTemplateRef<HTMLElement>('results');
 const { result, failure, load } = useRequest<{ markdown: string; trail: Trail }>({ keepsResult: true });
 const trail = computed(() => result.value?.trail ?? []);
 
+const query = ref(startQuery);
+const isSearching = computed(() => query.value.trim() !== '');
+const { result: hits, failure: searchFailure, load: loadHits, clear: clearHits } = useRequest<readonly ManualHit[]>();
+let lastSearch = Promise.resolve(false);
+
+function search(): void {
+  if (isSearching.value) lastSearch = loadHits(() => app.searchManual(query.value.slice(0, MAX_MANUAL_QUERY_LENGTH)));
+  else clearHits();
+}
+
+const loadPage = (next: Trail): Promise<boolean> =>
+  load(async () => ({ markdown: await app.readManualPage((next.at(-1) ?? CONTENTS).page), trail: next }));
+
 async function show(next: Trail): Promise<void> {
-  const { page, anchor } = next.at(-1) ?? CONTENTS;
-  if (!(await load(async () => ({ markdown: await app.readManualPage(page), trail: next })))) return;
+  if (!(await loadPage(next))) return;
+  query.value = '';
+
   await nextTick();
   article.value?.focus();
   article.value?.scrollTo(0, 0);
-  article.value?.querySelector(`[data-anchor="${CSS.escape(anchor)}"]`)?.scrollIntoView();
+  article.value?.querySelector(`[data-anchor="${CSS.escape(next.at(-1)?.anchor ?? '')}"]`)?.scrollIntoView();
 }
 
-function navigate(location: ManualPageLocation): void {
-  void show([...trail.value, location]);
+function navigate(visit: Visit): void {
+  void show([...trail.value, visit]);
+}
+
+function openHit({ page, anchor }: ManualHit): void {
+  navigate({ page, anchor, foundBy: query.value });
+}
+
+async function openFirstHit(): Promise<void> {
+  const [first] = (await lastSearch) ? (hits.value ?? []) : [];
+  if (first !== undefined) openHit(first);
+}
+
+async function goBack(): Promise<void> {
+  if (isSearching.value) return show(trail.value);
+
+  const foundBy = trail.value.at(-1)?.foundBy;
+  await show(trail.value.slice(0, -1));
+  if (foundBy === undefined) return;
+  query.value = foundBy;
+  field.value?.focus();
 }
 
 const ManualPage = (): VNodeChild =>
   renderMarkdown(result.value?.markdown ?? '', { page: (trail.value.at(-1) ?? CONTENTS).page, navigate });
 
-void show([{ page: startPage, anchor: '' }]);
+watch(query, search, { immediate: true });
+// Without a page to read, the focus stays in the search field.
+void (startPage === undefined ? loadPage([CONTENTS]) : show([{ page: startPage, anchor: '' }]));
 </script>
 
 <template>
   <Dialog :width="920" :title="t('help.manual')" @close="emit('close')">
+    <TextField
+      ref="field"
+      v-model="query"
+      type="search"
+      :label="t('help.search')"
+      :placeholder="t('help.search')"
+      hide-label
+      @keydown.enter.prevent="$event.isComposing || openFirstHit()"
+      @keydown.down.prevent="results?.querySelector('button')?.focus()"
+    />
     <ErrorNote v-if="failure" :failure="failure" />
-    <article ref="article" class="manual selectable" lang="en" tabindex="0" data-first><ManualPage /></article>
+    <div v-if="isSearching" ref="results" class="results">
+      <ErrorNote v-if="searchFailure" :failure="searchFailure" />
+      <ManualHits v-else-if="hits" :hits="hits" @open="openHit" />
+      <LoadingIndicator v-else />
+    </div>
+    <article v-show="!isSearching" ref="article" class="manual selectable" lang="en" tabindex="0">
+      <ManualPage />
+    </article>
     <template #footer>
-      <Button :disabled="trail.length < 2" @click="show(trail.slice(0, -1))">{{ t('workbench.back') }}</Button>
+      <Button :disabled="trail.length < 2 && !isSearching" @click="goBack">{{ t('workbench.back') }}</Button>
       <Button @click="navigate(CONTENTS)">{{ t('help.contents') }}</Button>
       <Button @click="emit('close')">{{ t('common.close') }}</Button>
     </template>
@@ -55,8 +119,10 @@ void show([{ page: startPage, anchor: '' }]);
 </template>
 
 <style scoped>
-.manual {
-  height: 64vh;
+.manual,
+.results {
+  height: 58vh;
+  margin-top: var(--s-3);
   overflow: auto;
   outline: none;
   line-height: var(--line-normal);

@@ -2,6 +2,7 @@
 
 import { h, type VNodeChild } from 'vue';
 import { parseMarkdown, type MarkdownTableCell, type MarkdownToken } from '../../values/view/editor/markdown.ts';
+import { toAnchor } from '../core/manual-sections.ts';
 import { resolveManualLink, type ManualPageLocation } from './manual-links.ts';
 
 interface LinkContext {
@@ -26,13 +27,6 @@ const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>',
  */
 const unescapeHtml = (text = ''): string =>
   text.replace(/&(amp|lt|gt|quot|#39);/g, (entity, name: string) => ENTITIES[name] ?? entity);
-
-/** Derives a heading's anchor in the same way as GitHub, because the manual's links use GitHub's anchors. */
-const toAnchor = (heading = ''): string =>
-  heading
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N} _-]/gu, '')
-    .replaceAll(' ', '-');
 
 export function renderMarkdown(markdown: string, links: LinkContext): VNodeChild[] {
   return parseMarkdown(markdown).map((token) => renderToken(token, links));

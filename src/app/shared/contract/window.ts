@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { defineCommand } from './define.ts';
+import { MAX_MANUAL_QUERY_LENGTH } from './manual-limits.ts';
 import { BytesSchema, CountSchema, KeyedMessageSchema, TranslationSchema } from './shapes.ts';
 
 /**
@@ -64,6 +65,15 @@ export type FilePickerRequest = v.InferOutput<typeof FilePickerRequest>;
 export const WINDOW_DISPLAY_ACTIONS = ['zoomIn', 'zoomOut', 'resetZoom', 'toggleFullScreen'] as const;
 export type WindowDisplayAction = (typeof WINDOW_DISPLAY_ACTIONS)[number];
 
+const ManualHit = v.object({
+  page: v.string(),
+  anchor: v.string(),
+  pageTitle: v.string(),
+  heading: v.string(),
+  excerpt: v.string(),
+});
+export type ManualHit = v.InferOutput<typeof ManualHit>;
+
 export const windowCommands = {
   /**
    * Returns the queued requests to show something in the window, such as a `zk://` link or a file, oldest first. The
@@ -108,6 +118,12 @@ export const windowCommands = {
     'read',
     v.object({ page: v.pipe(v.string(), v.regex(/^(?:[\w-]+\/){0,2}[\w-]+(?:\.zh-CN)?$/)) }),
     v.object({ markdown: v.nullable(v.string()) }),
+  ),
+  /** Lists the sections of the manual that best match the words of a query. */
+  'window.searchManual': defineCommand(
+    'read',
+    v.object({ query: v.pipe(v.string(), v.maxLength(MAX_MANUAL_QUERY_LENGTH)) }),
+    v.object({ hits: v.array(ManualHit) }),
   ),
   /**
    * Reports the number of unsaved edits whenever it changes, so that the host knows it even if the renderer crashes or

@@ -9,6 +9,7 @@ import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
 import type { ConnectionProfile } from '../../connections/contract/connections.ts';
 import type { HistoryOperation } from '../../history/contract/history.ts';
 import type { ArchivedChanges } from '../../history/contract/stored-changes.ts';
+import type { ManualHit } from '../contract/window.ts';
 import type { RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { FourLetterOptions } from '#core/client/four-letter.ts';
 import type { ServerAddress, Transport } from '#core/client/transport.ts';
@@ -292,7 +293,7 @@ export interface PlatformAdapters extends ConnectionPlatformAdapters {
   readonly logger: Logger;
   readonly transfer: TransferStorageAdapters;
   readonly runFilter?: FilterRunner;
-  readonly readManualPage?: (page: string) => Promise<string>;
+  readonly manual?: Manual;
   readonly window?: NativeWindowFunctions;
   /** Opens a ZooKeeper session. Tests set this field to a fake. If it is omitted, `connectZooKeeper` is used. */
   readonly openClient?: (options: ClientOptions) => ZooKeeper;
@@ -308,4 +309,10 @@ export interface PlatformAdapters extends ConnectionPlatformAdapters {
   readonly watchLimits?: { readonly paths: number; readonly bytes: number };
   /** The connections that the host's configuration defines for this run. `secrets` has their passwords. */
   readonly configuredProfiles?: readonly ConnectionProfile[];
+}
+
+/** The manual that is installed with the app. */
+export interface Manual {
+  readPage(page: string): Promise<string>;
+  search(query: string): Promise<ManualHit[]>;
 }

@@ -116,11 +116,7 @@ useCommandHandler('openDataDirectory', () => dialogs.open({ kind: 'openFile', fi
 useCommandHandler('settings', () => dialogs.open({ kind: 'settings' }));
 useCommandHandler('showShortcuts', () => dialogs.open({ kind: 'shortcuts' }));
 useCommandHandler('showAbout', () => dialogs.open({ kind: 'about' }));
-useCommandHandler(
-  'showManual',
-  () => dialogs.open({ kind: 'manual' }),
-  () => app.info?.host === 'electron',
-);
+useCommandHandler('showManual', () => dialogs.open({ kind: 'manual' }));
 useCommandHandler('startPage', () => workbench.show(null));
 useCommandHandler('showActivity', () => activity.show());
 useCommandHandler(

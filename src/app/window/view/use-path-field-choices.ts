@@ -1,6 +1,6 @@
 /** Finds what the title bar's field offers for text that is not a path: znodes, connections, commands, a search or a link. */
 
-import { ChevronRight, Link, ListTree, Search, Square } from '@lucide/vue';
+import { BookOpen, ChevronRight, Link, ListTree, Search, Square } from '@lucide/vue';
 import { nextTick } from 'vue';
 import { quoteFilterTextIfNeeded } from '#core/filter/tokenizer.ts';
 import { unescapeDisplayText } from '#core/model/display-escape.ts';
@@ -18,6 +18,7 @@ import type { PathFieldAction, PathFieldChoice, PathFieldOffer } from '../../tre
 import { useTypedPath, type TypedPath } from '../../tree/view/path-field/use-typed-path.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useCommandsStore } from '../../shared/view/stores/commands.ts';
+import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import { useLinksStore } from './stores/links.ts';
 import { usePathCompletionStore } from '../../tree/view/stores/path-completion.ts';
 import { coversTree, useAutomaticPathListsStore, usePathListsStore } from '../../tree/view/stores/path-lists.ts';
@@ -123,6 +124,14 @@ function listScanActions(connectionId: string, text: string): PathFieldAction[] 
   return [search, { ...row, label: t('workbench.pathList.read'), icon: ListTree, run: reader.start }];
 }
 
+/** The last row for any words. Enter never chooses it by itself. */
+function listManualSearch(text: string): PathFieldAction[] {
+  if (text === '' || !useCommandsStore().available.includes('showManual')) return [];
+
+  const run = () => void nextTick(() => useDialogsStore().open({ kind: 'manual', startQuery: text }));
+  return [{ id: 'manual', label: useText().t('help.searchFor', { text }), icon: BookOpen, run }];
+}
+
 /** Says how old and how complete the list of paths is. */
 function describeList(connectionId: string): string[] {
   const { t, count } = useText();
@@ -162,7 +171,7 @@ function findNameOffer(connectionId: string, input: string, typed: TypedPath | n
   const rest = matches.length > 0 || prefersGuesses ? [...guesses, ...scans] : [...scans, ...guesses];
   // Connecting may ask for a password or reach production, so a saved connection never has the first row.
   const choices = [...matches, ...rest, ...others.map(toAction)].toSpliced(Math.max(1, matches.length), 0, ...saved);
-  const offer = { choices, note };
+  const offer = { choices: [...choices, ...listManualSearch(text)], note };
 
   const isChecking = typed?.state === 'pending';
   // The tree keeps the root's children current, so a match for a single name need not wait.
@@ -179,7 +188,7 @@ function findStartOffer(text: string): PathFieldOffer {
   const { open, saved } = findConnections(text);
   const found = findCommands(text, 'goToPath');
   const preselects = open.length > 0 || (saved.length === 0 && isSafeDefault(found[0]));
-  return { choices: [...open, ...saved, ...found.map(toAction)], preselects };
+  return { choices: [...open, ...saved, ...found.map(toAction), ...listManualSearch(text)], preselects };
 }
 
 export function usePathFieldChoices() {

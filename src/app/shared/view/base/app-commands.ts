@@ -357,7 +357,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
   nextConnection: { keys: ['Mod+Alt+PageDown'], menu: 'go:connection' },
   previousConnection: { keys: ['Mod+Alt+PageUp'], menu: 'go:connection' },
 
-  showManual: { desktopOnly: true, menu: 'help:learn', keywords: ['help', 'docs', 'documentation', '帮助', '文档'] },
+  showManual: { menu: 'help:learn', keywords: ['help', 'docs', 'documentation', '帮助', '文档'] },
   showShortcuts: { menu: 'help:learn', keywords: ['help', 'hotkeys', 'keybindings', '帮助'] },
   showLogs: { desktopOnly: true, menu: 'help:report' },
   copyDetails: { desktopOnly: true, menu: 'help:report' },

@@ -50,6 +50,13 @@ const readManualPage = async (page: string): Promise<string> =>
   (await getBackend().call('window.manualPage', { page })).markdown ?? '';
 
 /**
+ * Lists the sections of the manual that best match a query.
+ *
+ * @throws ApiError if the call fails.
+ */
+const searchManual = async (query: string) => (await getBackend().call('window.searchManual', { query })).hits;
+
+/**
  * Shows the native file dialog, and returns null if the user cancels.
  *
  * @throws ApiError if the call fails.
@@ -69,7 +76,16 @@ const saveFile = async (name: string, bytes: Uint8Array<ArrayBuffer>): Promise<s
  * The actions that the host performs for this window. They are defined outside the store, because they do not use its
  * state.
  */
-const windowActions = { showLogs, changeDisplay, checkForUpdates, readDetails, readManualPage, choosePath, saveFile };
+const windowActions = {
+  showLogs,
+  changeDisplay,
+  checkForUpdates,
+  readDetails,
+  readManualPage,
+  searchManual,
+  choosePath,
+  saveFile,
+};
 
 function showNotice({ message, messageKeyed, level }: AppNotice): void {
   if (level === 'info') return;

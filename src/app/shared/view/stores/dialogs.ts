@@ -70,7 +70,7 @@ export interface Dialogs {
   };
   openFile: { readonly file: string | null; readonly path?: string };
   settings: object;
-  manual: { readonly startPage?: string };
+  manual: { readonly startPage?: string; readonly startQuery?: string };
   shortcuts: object;
   about: object;
   /** With `earlier`, it shows that report again instead of scanning. */

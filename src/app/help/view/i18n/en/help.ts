@@ -3,6 +3,11 @@
 export const helpMessages = {
   manual: 'Manual',
   contents: 'Contents',
+  search: 'Search the manual',
+  searchFor: 'Search the manual for “{text}”',
+  hits: 'Search results',
+  noHits: 'No section has these words',
+  noHitsAdvice: 'Try another English word, or the name of an option or an error.',
   shortcuts: 'Keyboard shortcuts',
   scopes: { global: 'Anywhere', tree: 'In the tree' },
   about: 'About Zooscope',
