@@ -125,6 +125,7 @@ import { MAX_STORED_DRAFT_BYTES, MAX_STORED_DRAFTS } from '../../src/app/znodes/
 
 const formatNumber = (value: number): string => value.toLocaleString('en');
 const formatMebibytes = (bytes: number): string => `${formatNumber(bytes / 1024 ** 2)} MiB`;
+const formatGibibytes = (bytes: number): string => `${formatNumber(bytes / 1024 ** 3)} GiB`;
 const formatLensLimits = ({ requests, bytes, children }: LensReadBudget): string =>
   `${formatNumber(requests)} requests, ${bytes / 1e6} MB, ${formatNumber(children)} children per znode`;
 const formatDetectionLimits = ({ requests, bytes }: LensReadBudget): string =>
@@ -208,9 +209,17 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Message from a window to the backend': formatMebibytes(MAX_RENDERER_FRAME_BYTES),
   'Znodes scanned for the owners of ephemeral znodes': formatNumber(MAX_AUTOMATIC_SCAN_NODES),
   'Listed sessions': formatNumber(MAX_REPORTED_SESSIONS),
-  'Undo history': `${formatNumber(MAX_HISTORY_OPERATIONS)} operations and ${MAX_HISTORY_BYTES / 2 ** 30} GiB, of which ${formatMebibytes(MAX_OLD_HISTORY_BYTES)} for those older than 24 hours. For the undos of commands' jobs, ${(MAX_TRASH_BYTES.recent + MAX_TRASH_BYTES.large) / 2 ** 30} GiB and ${MAX_TRASH_BYTES.large / 2 ** 30} GiB.`,
-  'Trash, without its newest entry': `${MAX_TRASH_AGE_MS / MS_PER_DAY} days. ${MAX_TRASH_BYTES.recent / 2 ** 30} GiB for the entries of the last hour and unfinished archives, and ${MAX_TRASH_BYTES.older / 2 ** 30} GiB for the rest`,
-  [`Archives of moves and deletions above ${formatMebibytes(LARGE_ARCHIVE_BYTES)} in the trash`]: `${MAX_TRASH_AGE_MS / MS_PER_DAY} days. A separate ${MAX_TRASH_BYTES.large / 2 ** 30} GiB, without the newest, the unfinished and those of the last hour`,
+  'Operations in an undo history': formatNumber(MAX_HISTORY_OPERATIONS),
+  'Size of an undo history': formatGibibytes(MAX_HISTORY_BYTES),
+  'Operations older than a day in an undo history': formatMebibytes(MAX_OLD_HISTORY_BYTES),
+  'Size of the history of undone command jobs': formatGibibytes(MAX_TRASH_BYTES.recent + MAX_TRASH_BYTES.large),
+  'Operations older than a day in that history': formatGibibytes(MAX_TRASH_BYTES.large),
+  'Age of an entry in the trash': `${MAX_TRASH_AGE_MS / MS_PER_DAY} days`,
+  'Trash entries of the last hour, and unfinished archives': formatGibibytes(MAX_TRASH_BYTES.recent),
+  'Older trash entries': formatGibibytes(MAX_TRASH_BYTES.older),
+  [`Archives of moves and deletions above ${formatMebibytes(LARGE_ARCHIVE_BYTES)} each`]: formatGibibytes(
+    MAX_TRASH_BYTES.large,
+  ),
   'Initial data cached per watch': `${formatNumber(MAX_BASELINE_ZNODES)} znodes, ${formatMebibytes(MAX_BASELINE_BYTES)}`,
   'Watched znodes compared after a disconnection': `${formatNumber(MAX_KNOWN_ZNODES)} znodes, of which ${formatNumber(MAX_BASELINE_ZNODES)} new, and ${formatMebibytes(MAX_COMPARISON_BYTES)}`,
   'Data reads triggered by watches, per connection': `${MAX_WATCH_READS_PER_SECOND} and ${formatMebibytes(MAX_WATCH_BYTES_PER_SECOND)} per second`,

@@ -1,6 +1,10 @@
 /**
  * Merges two edits of a text. It applies both sides' edits to the text, so that comments and layout stay, and then
  * checks that the result means what the three-way merge of the parsed sides means. Whatever is unclear is a conflict.
+ *
+ * The check compares a map by key. It compares a list, XML elements and YAML documents by item and order. If the edits
+ * overlap in the text, as in a `{…}` map or after one side has minified the JSON, one side's changed settings are applied
+ * to the other's text instead. That needs texts without aliases or duplicate keys.
  */
 
 import { FIELD_PARSERS } from '#core/values/fields/parsers.ts';

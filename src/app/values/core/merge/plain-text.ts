@@ -1,4 +1,11 @@
-/** Merges text that no parser can check. Its rules are therefore stricter than those for a text with fields. */
+/**
+ * Merges text that no parser can check. Its rules are therefore stricter than those for a text with fields:
+ *
+ * - A removed line never returns.
+ * - A line's name, which is its first word or else the whole line, is never newly repeated within its section.
+ * - Edits may touch only if one changes just the value of a unique name, or inserts a comment directly after the other.
+ * - An edit next to a line that the other side has moved is a conflict.
+ */
 
 import { mapSides, MergeConflictError, type ConflictReason, type Sides } from './conflict.ts';
 import {
