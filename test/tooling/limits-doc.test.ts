@@ -122,6 +122,10 @@ import { MAX_LISTED_SETTINGS, MAX_LISTED_SETTINGS_OF_ZNODE } from '../../src/cor
 import { MAX_LOADED_DIFFERENCES } from '../../src/app/compare/view/use-differences.ts';
 import { MAX_WATCHED_ZNODES } from '../../src/app/subscriptions/service/subscription-reads.ts';
 import { MAX_STORED_DRAFT_BYTES, MAX_STORED_DRAFTS } from '../../src/app/znodes/contract/draft-limits.ts';
+import { MAX_POLLED_ZNODES } from '../../src/app/znodes/contract/unread.ts';
+import { MAX_FOLLOWED_ZNODES } from '../../src/app/znodes/view/unread/tracker.ts';
+import { MAX_SEEN_BYTES, MAX_SEEN_ZNODES } from '../../src/app/znodes/view/stores/seen-values.ts';
+import { MAX_LINE_MARKS, MAX_OLD_TEXT_LENGTH } from '../../src/app/values/view/line-marks/find-line-marks.ts';
 
 const formatNumber = (value: number): string => value.toLocaleString('en');
 const formatMebibytes = (bytes: number): string => `${formatNumber(bytes / 1024 ** 2)} MiB`;
@@ -169,6 +173,10 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Path of a watch that a viewer creates': `${formatNumber(MAX_VIEWER_WATCH_PATH_BYTES)} bytes`,
   'Watches that keep one view current': formatNumber(MAX_WATCHED_ZNODES),
   'Stored drafts': `${MAX_STORED_DRAFTS} drafts, ${formatMebibytes(MAX_STORED_DRAFT_BYTES)}`,
+  'Open tabs and favourites that are polled for unread changes, per connection': formatNumber(MAX_POLLED_ZNODES),
+  'Znodes followed for unread changes, per connection': formatNumber(MAX_FOLLOWED_ZNODES),
+  'Shown values that are kept for marks in the editor': `${MAX_SEEN_ZNODES} znodes, ${formatMebibytes(MAX_SEEN_BYTES)}, 1 MiB per value`,
+  'Marks in the editor': `${formatNumber(MAX_LINE_MARKS)}, each with ${MAX_OLD_TEXT_LENGTH} characters of old text`,
   'Listed znodes per job': formatNumber(MAX_JOB_ITEMS),
   'User-created watches per connection': formatNumber(MAX_USER_WATCHES),
   'Znodes deleted without a job': formatNumber(MAX_DELETE_PREVIEW_NODES),
