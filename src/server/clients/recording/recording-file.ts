@@ -1,5 +1,5 @@
 /**
- * Defines the file that carries a recording across the end of its server (docs/reference/stored-formats.md). It is a
+ * Defines the file that carries a recording across the end of its server (test/vectors/stored/README.md). It is a
  * series of frames. Each has two lengths, a JSON text, and the records that its sessions have gained since the last
  * frame. A frame that a kill has cut off is ignored.
  */
