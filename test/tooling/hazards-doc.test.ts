@@ -31,6 +31,16 @@ test('the manual names the hazards with which a dry run still passes', () => {
   expect(named).toEqual(HAZARD_KINDS.filter((kind) => HAZARDS[kind].passesDryRun));
 });
 
+test('the manual explains every hazard that is refused as AclNotAccepted', () => {
+  const page = readFileSync(new URL('../../docs/reference/acls.md', import.meta.url), 'utf8');
+  const section = /^## What AclNotAccepted means$([^]*?)^## /m.exec(page)?.[1] ?? '';
+  const refusing = HAZARD_KINDS.filter(
+    (kind) => HAZARDS[kind].code === 'AclNotAccepted' && HAZARDS[kind].effect !== 'asks',
+  );
+
+  expect(section.match(/(?<=^\| `)\w+/gm)?.toSorted()).toEqual(refusing.toSorted());
+});
+
 test.each(HAZARD_KINDS.filter((kind) => ['stops', 'skips'].includes(HAZARDS[kind].effect)))(
   'a refusal for %s names the option that accepts it',
   (kind) => {

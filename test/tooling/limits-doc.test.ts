@@ -241,3 +241,12 @@ test('every documented limit matches its constant in the code', () => {
   );
   expect(Object.fromEntries(rows.filter(([what]) => !['Item', '---'].includes(what)))).toEqual(LIMITS);
 });
+
+test('the guide to undo states the limits of the code', () => {
+  const text = readFileSync(join(import.meta.dirname, '../../docs/undo.md'), 'utf8');
+  expect(text).toContain(
+    `${formatNumber(MAX_HISTORY_OPERATIONS)} operations, up to ${MAX_HISTORY_BYTES / 2 ** 30} GiB`,
+  );
+  expect(text).toContain(`may use only ${formatMebibytes(MAX_OLD_HISTORY_BYTES)}`);
+  expect(text).toContain(`For ${MAX_TRASH_AGE_MS / MS_PER_DAY} days`);
+});

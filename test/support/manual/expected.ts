@@ -234,6 +234,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope delete zk1 /jobs': { given: CREATE_JOBS_COMMAND, says: /2 deleted, 5 skipped/ },
   "zooscope delete zk1 /jobs --where 'name job-*' --keep-newest 5 --archive": { says: /2 deleted, 5 skipped/ },
   'zooscope undo': {},
+  'zooscope undo 1a2b3c4d --dry-run': { exitCode: 1 },
   'zooscope undo 1a2b3c4d': { check: 'zooscope get zk9 /old/config/port', says: /^8080$/m },
   // The pages show the output of these, which use the second server.
   'zooscope create zk9': {},
@@ -244,6 +245,13 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope delete zk9': {},
   'zooscope copy zk9': {},
   'zooscope copy zk9 /stage/db/host': { exitCode: 3 },
+  // The other examples read the whole tree, so the protected znodes must not stay.
+  'zooscope copy zk9 /banner': { exitCode: 2, check: 'zooscope sh zk9 delete /vault' },
+  "zooscope sh zk9 --auth digest:ops:OPS_PASSWORD -c 'create /token": { check: 'zooscope sh zk9 delete /token' },
+  'zooscope diff zk9 /blue zk9 /green': {},
+  'zooscope diff zk9 /blue zk9 /green --patch': { exitCode: 1 },
+  'mkdir gateway': { says: /^$/ },
+  'zooscope import gateway': { exitCode: 2 },
   'zooscope export zk1 /app -o app-backup.jsonl.gz': { says: /\d written/ },
   [EXPORT_ALL_COMMAND]: { says: /\d written/ },
   'zooscope diff nightly.jsonl.gz': { given: `${EXPORT_ALL_COMMAND} --overwrite-file`, says: /\d identical/ },

@@ -1,6 +1,9 @@
 /**
  * Brings the znodes that a move has created up to date. Advancing counters can take a second, in which a running
  * application is likely to write to the source. The move would then find its copy different, and keep the source.
+ *
+ * Each value is copied again only once. It must then stay unchanged for about 20 round trips, until the move has
+ * compared and deleted it. That is two seconds on an ensemble that is 100 ms away.
  */
 
 import { isKeeperError, KeeperError, UsageError } from '../../model/errors.ts';

@@ -1,6 +1,6 @@
 /**
  * Defines a saved plan: a review that one person saves and another applies. It shows the writes, but holds no data to
- * write. docs/reference/plans.md describes the file.
+ * write. docs/reference/comparisons.md#plans describes the file.
  */
 
 import { formatByteSize, formatCount } from '../../base/units.ts';
