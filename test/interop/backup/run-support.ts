@@ -66,7 +66,8 @@ export class BackupWorkspace {
 
   /** Returns the new data directory. */
   restoreByHand(): string {
-    const script = MANUAL_CODE_BLOCKS.find(({ page }) => page === 'docs/reference/backup-archive.md')?.text ?? 'false';
+    const blocks = MANUAL_CODE_BLOCKS.filter(({ page }) => page === 'docs/reference/backup-archive.md');
+    const script = blocks.find(({ language }) => language === 'bash')?.text ?? 'false';
     execFileSync('bash', ['-c', script], { cwd: this.folder });
     return join(this.folder, 'restored');
   }

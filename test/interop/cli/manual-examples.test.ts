@@ -183,6 +183,11 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
     listCodeSpans('docs/lenses.md').find((span) => span.includes('--lens canal'))!,
     /No server is running destination/,
   ),
+  'json docs/reference/lens-files.md': createFileRunner(
+    'home/lenses/shop.json',
+    'zooscope lens zk1:2181 --lens shop',
+    /Service .*payment.* has no instance/,
+  ),
   'json docs/reference/command-line.md': createFileRunner(
     'expected.json',
     '! zooscope find zk9 /missing --json > actual.json; cmp actual.json expected.json && echo same',
