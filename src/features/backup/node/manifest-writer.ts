@@ -4,6 +4,9 @@
  *
  * A hard link keeps the replaced file as a spare. A later commit brings that spare up to date, makes it durable, and
  * renames it over the manifest. The manifest's own file never changes, so a crash can damage only a spare.
+ *
+ * The whole text is still written after a new snapshot or a removal by `--keep`, on a file system without hard links,
+ * and while a long hook may have every spare open.
  */
 
 import { randomUUID } from 'node:crypto';

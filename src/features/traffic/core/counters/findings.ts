@@ -5,7 +5,9 @@ import { counterMessages } from '../../contract/counter-messages.ts';
 import type { TrafficFinding } from '../../contract/report.ts';
 import type { CounterTally } from './tally.ts';
 
+/** A session that sends more than half of all requests is reported only from this rate. */
 const MIN_BUSY_PER_SECOND = 10;
+/** New sessions without a matching rise in connections are reported from this rate, and from `MIN_NEW_SESSIONS`. */
 const MIN_NEW_SESSIONS_PER_SECOND = 5;
 const MIN_NEW_SESSIONS = 20;
 /** A host is named if at least this many of the listed new sessions, and this share of them, came from it. */

@@ -8,6 +8,7 @@ import { reportMessages } from '../report-messages.ts';
 import { MAX_FINDINGS_PER_KIND, NO_CLIENT } from './finding.ts';
 
 const MAX_TRACKED_PATHS = 2_048;
+/** In a herd, one change wakes this many clients, and each sends a related request within `MAX_REACTION_MS`. */
 const MIN_HERD_CLIENTS = 20;
 /** A single burst may be a rare change that every client needs. */
 const MIN_CONFIRMED_BURSTS = 3;

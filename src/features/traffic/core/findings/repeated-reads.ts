@@ -13,6 +13,7 @@ import { reportMessages } from '../report-messages.ts';
 import { MAX_FINDINGS_PER_KIND, measureRate, nameClient, roundRate, toFindingClient } from './finding.ts';
 
 const MAX_TRACKED_READS = 16_384;
+/** A client polls if it reads a rarely changing znode without a watch this many times, at `MIN_POLLS_PER_SECOND`. */
 const MIN_POLLS = 20;
 const MIN_POLLS_PER_SECOND = 0.5;
 /** Fewer reads than `MIN_POLLS_IN_BURST` count as polling only if they last for `MIN_POLLING_MS`. */
@@ -22,8 +23,10 @@ const MIN_POLLS_IN_BURST = 100;
 const MINOR_POLLER_RATIO = 10;
 /** After a pause of this length, the reads of a path are counted from zero. */
 const MAX_PAUSE_MS = 120_000;
+/** A child list is large from this many children, or from `LARGE_LIST_BYTES`. */
 const LARGE_LIST_CHILDREN = 500;
 const LARGE_LIST_BYTES = 32_000;
+/** A client is reported when it has received the large list of one path this many times. */
 const MIN_LARGE_LIST_READS = 5;
 const ABSENT_ZNODE = -2;
 

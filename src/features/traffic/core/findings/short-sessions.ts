@@ -9,6 +9,7 @@ import { MAX_FINDINGS_PER_KIND, measureRate, NO_CLIENT, roundRate } from './find
 const MAX_TRACKED_HOSTS = 2_048;
 const MAX_SHORT_SESSION_MS = 2_000;
 const MAX_SHORT_SESSION_REQUESTS = 5;
+/** A host is reported when this many short sessions have followed its first one. */
 const MIN_CONSECUTIVE_SESSIONS = 9;
 const MIN_SESSIONS_PER_SECOND = 0.2;
 /** After a pause of this length, the sessions of a host are counted from zero. */
