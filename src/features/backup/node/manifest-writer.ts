@@ -6,7 +6,7 @@
  * renames it over the manifest. The manifest's own file never changes, so a crash can damage only a spare.
  *
  * The whole text is still written after a new snapshot or a removal by `--keep`, on a file system without hard links,
- * and while a long hook may have every spare open.
+ * and once a hook has run for about seven seconds.
  */
 
 import { randomUUID } from 'node:crypto';
