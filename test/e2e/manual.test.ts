@@ -55,9 +55,12 @@ describeWithPrerequisites(['chromium'], 'the manual', () => {
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('ArrowDown');
     expect(await results.getByRole('button').nth(1).and(page.locator(':focus')).count()).toBe(1);
+    await page.keyboard.press('ArrowUp');
+    await page.keyboard.press('ArrowUp');
+    expect(await field.and(page.locator(':focus')).count()).toBe(1);
 
     await field.fill('qqqq');
-    await dialog.getByText('No section has these words').waitFor();
+    await dialog.getByText('No section found').waitFor();
     await captureScreenshotVariants(app, page, 'manual-search-empty');
     await field.fill('');
     await dialog.getByRole('heading', { name: 'Zooscope manual' }).waitFor();

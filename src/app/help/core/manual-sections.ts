@@ -12,6 +12,8 @@ export interface ManualSection {
 
 /** Matches `## Limits`. */
 const HEADING = /^#{1,6} (.+)$/;
+/** Matches `**bold**`, and a code span, which keeps its asterisks. */
+const INLINE_MARKUP = /`([^`]*)`|\*\*/g;
 const CODE_FENCE = /^\s*```/;
 /** Matches `[label](target)` and an image. */
 const LINK = /!?\[([^\]]*)\]\([^)]*\)/g;
@@ -28,7 +30,7 @@ export const toAnchor = (heading = ''): string =>
 function removeMarkup(line: string): string {
   const text = line
     .replace(LINK, '$1')
-    .replace(/\*\*|`/g, '')
+    .replace(INLINE_MARKUP, '$1')
     .replace(/^\s*- /, '');
   const isTableRow = text.startsWith('|');
   return isTableRow ? text.slice(2, -2).replaceAll(' | ', ' · ').replaceAll('\\|', '|') : text;

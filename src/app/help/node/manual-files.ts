@@ -6,8 +6,8 @@ import { toFileError } from '#platform/files/file-error.ts';
 import type { Manual } from '../../shared/service/ports.ts';
 import { splitIntoSections } from '../core/manual-sections.ts';
 
-/** The table of contents only repeats the titles of other pages. */
-const CONTENTS_FILE = 'README.md';
+/** Matches a table of contents and a translation, which only repeat other pages. */
+const UNINDEXED_FILE = /(?:README|\.zh-CN)\.md$/;
 
 /** @param folder The folder `docs`. */
 export function openManual(folder: string): Manual {
@@ -23,7 +23,7 @@ export function openManual(folder: string): Manual {
   async function loadIndex() {
     const files = await readdir(folder, { recursive: true }).catch(failAt(folder));
     const pages = files
-      .filter((file) => file.endsWith('.md') && file !== CONTENTS_FILE)
+      .filter((file) => file.endsWith('.md') && !UNINDEXED_FILE.test(file))
       .map((file) => file.replace(/\.md$/, '').replaceAll(sep, '/'));
     const sections = await Promise.all(pages.map(async (page) => splitIntoSections(page, await readPage(page))));
 

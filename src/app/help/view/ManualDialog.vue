@@ -71,6 +71,14 @@ async function openFirstHit(): Promise<void> {
   if (first !== undefined) openHit(first);
 }
 
+function onFieldKey(event: KeyboardEvent): void {
+  if (event.isComposing || (event.key !== 'Enter' && event.key !== 'ArrowDown')) return;
+  event.preventDefault();
+
+  if (event.key === 'Enter') void openFirstHit();
+  else results.value?.querySelector('button')?.focus();
+}
+
 async function goBack(): Promise<void> {
   if (isSearching.value) return show(trail.value);
 
@@ -98,13 +106,12 @@ void (startPage === undefined ? loadPage([CONTENTS]) : show([{ page: startPage, 
       :label="t('help.search')"
       :placeholder="t('help.search')"
       hide-label
-      @keydown.enter.prevent="$event.isComposing || openFirstHit()"
-      @keydown.down.prevent="results?.querySelector('button')?.focus()"
+      @keydown="onFieldKey"
     />
     <ErrorNote v-if="failure" :failure="failure" />
     <div v-if="isSearching" ref="results" class="results">
       <ErrorNote v-if="searchFailure" :failure="searchFailure" />
-      <ManualHits v-else-if="hits" :hits="hits" @open="openHit" />
+      <ManualHits v-else-if="hits" :hits="hits" @open="openHit" @leave="field?.focus()" />
       <LoadingIndicator v-else />
     </div>
     <article v-show="!isSearching" ref="article" class="manual selectable" lang="en" tabindex="0">

@@ -5,14 +5,22 @@ import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 
 const { hits } = defineProps<{ hits: readonly ManualHit[] }>();
-const emit = defineEmits<{ open: [hit: ManualHit] }>();
+const emit = defineEmits<{ open: [hit: ManualHit]; leave: [] }>();
 const { t } = useText();
 
 const getTitle = ({ pageTitle, heading }: ManualHit): string =>
   heading === pageTitle ? heading : `${pageTitle} › ${heading}`;
 
-function focusSibling({ target }: Event, sibling: 'nextElementSibling' | 'previousElementSibling'): void {
-  (target as HTMLElement).closest('li')?.[sibling]?.querySelector('button')?.focus();
+const findItem = ({ target }: Event): HTMLElement | null => (target as HTMLElement).closest('li');
+
+function focusNext(event: Event): void {
+  findItem(event)?.nextElementSibling?.querySelector('button')?.focus();
+}
+
+function focusPrevious(event: Event): void {
+  const previous = findItem(event)?.previousElementSibling?.querySelector('button');
+  if (previous) previous.focus();
+  else emit('leave');
 }
 </script>
 
@@ -21,8 +29,8 @@ function focusSibling({ target }: Event, sibling: 'nextElementSibling' | 'previo
   <ul
     v-else
     :aria-label="t('help.hits')"
-    @keydown.down.prevent="focusSibling($event, 'nextElementSibling')"
-    @keydown.up.prevent="focusSibling($event, 'previousElementSibling')"
+    @keydown.down.prevent="focusNext"
+    @keydown.up.prevent="focusPrevious"
   >
     <li v-for="(hit, at) in hits" :key="at" lang="en">
       <button type="button" class="hit" @click="emit('open', hit)">

@@ -6,7 +6,8 @@ import { createTempWorkspace } from '#test/tooling/workspace.ts';
 
 const PAGES = {
   'README.md': '# Manual\n\n- [Undo](undo.md)\n',
-  'undo.md': '# Undo\n\nRevert a write.\n\n## How long you can undo\n\nUndo keeps **5,000** [operations](x.md).\n',
+  'undo.md': '# Undo\n\nRevert a write.\n\n## How long you can undo\n\nUndo keeps **5,000** [operations](x.md) of `**/NAME`.\n',
+  'undo.zh-CN.md': '# 撤销\n\nUndo\n',
   'proxy.md': '# Proxies\n\nAll servers use the proxy, and all proxy errors name the proxy.\n',
   'reference/environment.md': [
     '# Environment\r\n\r\n## `ZOOSCOPE_*` variables\r\n',
@@ -26,7 +27,7 @@ test('a question finds its section, with the best line as plain text, and not th
     anchor: 'how-long-you-can-undo',
     pageTitle: 'Undo',
     heading: 'How long you can undo',
-    excerpt: 'Undo keeps 5,000 operations.',
+    excerpt: 'Undo keeps 5,000 operations of **/NAME.',
   });
   expect(hits.map(({ page }) => page)).toEqual(['undo', 'undo']);
 });

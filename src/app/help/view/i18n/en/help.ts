@@ -6,7 +6,7 @@ export const helpMessages = {
   search: 'Search the manual',
   searchFor: 'Search the manual for “{text}”',
   hits: 'Search results',
-  noHits: 'No section has these words',
+  noHits: 'No section found',
   noHitsAdvice: 'Try another English word, or the name of an option or an error.',
   shortcuts: 'Keyboard shortcuts',
   scopes: { global: 'Anywhere', tree: 'In the tree' },

@@ -9,7 +9,7 @@ export const helpMessages: TranslationOf<typeof enHelp> = {
   search: '搜索手册',
   searchFor: '在手册中搜索“{text}”',
   hits: '搜索结果',
-  noHits: '没有包含这些词的章节',
+  noHits: '未找到相关章节',
   noHitsAdvice: '手册为英文。请尝试英文单词、选项名或错误名。',
   shortcuts: '键盘快捷键',
   scopes: { global: '全局', tree: '节点树' },
