@@ -26,12 +26,7 @@ function focusPrevious(event: Event): void {
 
 <template>
   <EmptyState v-if="hits.length === 0" role="status" :title="t('help.noHits')" :text="t('help.noHitsAdvice')" compact />
-  <ul
-    v-else
-    :aria-label="t('help.hits')"
-    @keydown.down.prevent="focusNext"
-    @keydown.up.prevent="focusPrevious"
-  >
+  <ul v-else :aria-label="t('help.hits')" @keydown.down.prevent="focusNext" @keydown.up.prevent="focusPrevious">
     <li v-for="(hit, at) in hits" :key="at" lang="en">
       <button type="button" class="hit" @click="emit('open', hit)">
         <span class="title">{{ getTitle(hit) }}</span>

@@ -6,7 +6,8 @@ import { createTempWorkspace } from '#test/tooling/workspace.ts';
 
 const PAGES = {
   'README.md': '# Manual\n\n- [Undo](undo.md)\n',
-  'undo.md': '# Undo\n\nRevert a write.\n\n## How long you can undo\n\nUndo keeps **5,000** [operations](x.md) of `**/NAME`.\n',
+  'undo.md':
+    '# Undo\n\nRevert a write.\n\n## How long you can undo\n\nUndo keeps **5,000** [operations](x.md) of `**/NAME`.\n',
   'undo.zh-CN.md': '# 撤销\n\nUndo\n',
   'proxy.md': '# Proxies\n\nAll servers use the proxy, and all proxy errors name the proxy.\n',
   'reference/environment.md': [
