@@ -232,6 +232,7 @@ describe('events', () => {
     const seen: string[] = [];
     const unsubscribe = harness.dispatcher.onEvent((name) => seen.push(name));
     const connectionId = await harness.open();
+    await harness.call('requests.history', { connectionId, afterSeq: 0 });
     harness.ensemble.put('/a', 'one');
     await harness.call('watches.add', { connectionId, path: '/a', kind: 'persistent' });
     await harness.call('node.read', { connectionId, path: '/a', subscription: { id: 'data', readsAll: false } });

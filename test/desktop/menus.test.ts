@@ -238,7 +238,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await dialog.getByRole('link', { name: "zkCli's default" }).click();
     const heading = dialog.getByRole('heading', { name: 'New znodes' });
     await retryUntilPasses(async () => expect((await heading.boundingBox())?.y).toBeLessThan(700));
-    await dialog.getByRole('searchbox').fill('keytab');
+    await dialog.getByRole('textbox').fill('keytab');
     await dialog
       .getByRole('button', { name: /Kerberos/ })
       .first()

@@ -40,7 +40,7 @@ describeWithPrerequisites(['chromium'], 'the manual', () => {
     await results.getByRole('button', { name: /Connect through an SSH tunnel/ }).waitFor();
     await captureScreenshotVariants(app, page, 'manual-search');
 
-    const field = dialog.getByRole('searchbox');
+    const field = dialog.getByRole('textbox');
     await field.fill('connect through an ssh tunnel');
     await field.press('Enter');
     const heading = dialog.getByRole('heading', { name: 'Connect through an SSH tunnel' });

@@ -102,7 +102,6 @@ void (startPage === undefined ? loadPage([CONTENTS]) : show([{ page: startPage, 
     <TextField
       ref="field"
       v-model="query"
-      type="search"
       :label="t('help.search')"
       :placeholder="t('help.search')"
       hide-label
