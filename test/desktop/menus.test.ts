@@ -236,7 +236,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await dialog.getByRole('button', { name: 'Back' }).click();
     await dialog.getByRole('link', { name: 'Create, edit, rename or delete a znode' }).click();
     await dialog.getByRole('link', { name: "zkCli's default" }).click();
-    const heading = dialog.getByRole('heading', { name: 'New znodes' });
+    const heading = dialog.getByRole('heading', { name: 'New znodes', exact: true });
     await retryUntilPasses(async () => expect((await heading.boundingBox())?.y).toBeLessThan(700));
     await dialog.getByRole('textbox').fill('keytab');
     await dialog
