@@ -19,7 +19,7 @@ export interface IgnoredSettings {
   readonly version: string;
   /** The ignored keys that could not be kept. */
   readonly keys: string;
-  /** Set if the znode is an ignored setting, and is therefore not deleted. */
+  /** Set if the znode is an ignored setting, and is therefore neither deleted nor overwritten. */
   readonly keepsZnode: true | undefined;
   /** The keys because of which the znode is kept, if each matches only the end of its path. */
   readonly partialKeys: readonly string[] | undefined;

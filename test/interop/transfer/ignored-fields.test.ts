@@ -91,6 +91,13 @@ describe('a list in another order', () => {
   });
 });
 
+test.each(['/**/password:*', '/ds[0]/password:*'])('%s keeps its znode if a new item name is accepted', async (key) => {
+  await createSides({ 'ds[0]': ['', ''], 'ds[0]/name': ['primary', 'main'], 'ds[0]/password': ['STAGING', 'PROD'] });
+
+  expect(await run(copy(...OVERWRITE, ...ignore(key), '--accept-ignored-fields'))).toMatchObject({ code: 0 });
+  expect(await readTarget()).toMatchObject({ 'ds[0]/name': 'primary', 'ds[0]/password': 'PROD' });
+});
+
 test('an item whose name is ignored too, and a key in another spelling, keep their values', async () => {
   await createSides({
     hosts: [list('host: s, password: s, pool: 2'), list('host: p, password: p, pool: 1')],

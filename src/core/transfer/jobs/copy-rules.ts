@@ -45,7 +45,7 @@ export const COPY_RULES: readonly RuleFactory[] = [
   keepZnodesUnfitForZkui,
   warnAboutParentData,
   keepUnsupportedZnodes,
-  ({ keepIgnored }) => keepIgnored && keepIgnoredZnodes,
+  (pass) => pass.keepIgnored && keepIgnoredZnodes(pass),
   stopAtLeftoverItems,
   markLeftoverItems,
   guardUnstatedData,

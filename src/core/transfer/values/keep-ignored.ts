@@ -4,7 +4,7 @@
  */
 
 import type { IgnoredFieldMatcher } from '../../model/ignored-field-matcher.ts';
-import { formatIgnoredField } from '../../model/ignored-fields.ts';
+import { ANY_KEY, formatIgnoredField } from '../../model/ignored-fields.ts';
 import { formatKey } from '../../model/setting-address.ts';
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { formatNamedKey } from '../../values/fields/key-tree.ts';
@@ -27,7 +27,7 @@ import { createNameTest, isFullyRead, readSides } from './read-sides.ts';
 export interface KeptSettings {
   /** The data to write. It is absent if that is the source's. */
   readonly data?: Uint8Array | null;
-  /** Set if the znode is a protected setting, and is therefore not deleted. */
+  /** Set if the znode is a protected setting, and is therefore neither deleted nor overwritten. */
   readonly keepsZnode?: true;
   /** The keys because of which the znode is kept, if each matches only the end of its path. */
   readonly partialKeys?: readonly string[] | undefined;
@@ -66,8 +66,11 @@ function* keepZnode(
 
   if (naming.every(({ isUncertain }) => isUncertain))
     return { changed: [`${keys.join(', ')} may mean this znode; /${change.path}:* keeps it`] };
-  if (yield* isInRenamedItem(matcher, change))
-    return { changed: [`its list item has another name in the source; ${SAME_ORDER}`] };
+  if (yield* isInRenamedItem(matcher, change)) {
+    const changed = [`its list item has another name in the source; ${SAME_ORDER}`];
+    // `ZNODE:*` names the znode itself, whichever item it belongs to.
+    return keys.includes(ANY_KEY) ? { changed, keepsZnode: true } : { changed };
+  }
 
   const kept = { changed: [], partialKeys: naming.every(({ isPartial }) => isPartial) ? keys : undefined };
   return source === null ? { ...kept, keepsZnode: true } : { ...kept, data: target.data };

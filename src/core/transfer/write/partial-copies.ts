@@ -91,10 +91,15 @@ export function guardKeptAcls({ raise }: RuleContext): WriteRule {
 }
 
 /** A znode that is an ignored setting stays with its ancestors, as an excluded one does. */
-export const keepIgnoredZnodes: WriteRule = (step) =>
-  step.action === 'remove' && step.findings.ignored?.keepsZnode
-    ? skipZnode(step, 'excluded', 'the znode is an ignored setting', false)
-    : step;
+export function keepIgnoredZnodes({ raise }: RuleContext): WriteRule {
+  return (step) => {
+    const { ignored } = step.findings;
+    if (!ignored?.keepsZnode || !(step.action === 'remove' || overwritesData(step))) return step;
+
+    if (ignored.keys !== '') raise('writesIgnoredField', step.path, ignored.keys);
+    return skipZnode(step, 'excluded', 'the znode is an ignored setting', false);
+  };
+}
 
 /** Guards the settings of `--ignore-field`. A value that has the target's settings fits only that state of the target. */
 export function guardIgnoredFields({ raise }: RuleContext): WriteRule {
