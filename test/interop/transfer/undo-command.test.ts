@@ -1,6 +1,6 @@
 /** Tests `zooscope undo`, the deletion of one znode and the length of the reports, on Apache's server. */
 
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
@@ -64,6 +64,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect([await run(undo), await read()]).toEqual([expect.objectContaining({ code: 0 }), before]);
     expect(await run(undo)).toMatchObject({ code: 1, err: expect.stringContaining('already been undone') });
     expectNoStoredPassword();
+  });
+
+  test('undoes a job after its data folder has moved to another path', async () => {
+    await create({ a: 'old' });
+    const first = join(world.home, 'runner-1');
+    const second = join(world.home, 'runner-2');
+    const { undo } = await run([...importFiles({ a: 'new' }), ...OVERWRITE], { ZOOSCOPE_HOME: first });
+    renameSync(first, second);
+
+    expect((await run(['undo'], { ZOOSCOPE_HOME: second })).out).toContain(undo[1]);
+    expect([(await run(undo, { ZOOSCOPE_HOME: second })).code, await readValues()]).toEqual([0, { a: 'old' }]);
   });
 
   test('undoes a write of the console without storing the password in its registry URL', async () => {

@@ -36,6 +36,15 @@ export const loadJobFingerprint = (jobFolder: string, side = 'to'): Promise<Ense
     .then((text) => v.parse(EnsembleFingerprint, JSON.parse(text)))
     .catch(() => undefined);
 
+/** A record has the absolute path of its archive, but CI may restore the data folder at another path. */
+async function relocateArchive(home: string, record: UndoRecord): Promise<UndoRecord> {
+  const archive = resolve(home, 'trash', basename(record.archive));
+  if (archive === record.archive || !isTrashEntry(archive)) return record;
+
+  const relocated = { ...record, archive };
+  return (await findArchive(relocated)) === null ? record : relocated;
+}
+
 /**
  * Returns null for a damaged record.
  *
@@ -47,7 +56,7 @@ async function readRecord(home: string, name: string, isWanted = false): Promise
   const recordFile = join(home, 'undo', name);
   const text = await readFile(recordFile, 'utf8').catch(() => '');
   try {
-    return { id, home, recordFile, record: v.parse(UndoRecord, JSON.parse(text)) };
+    return { id, home, recordFile, record: await relocateArchive(home, v.parse(UndoRecord, JSON.parse(text))) };
   } catch {
     const newerFile = isWanted ? describeNewerFile(recordFile, readJsonVersion(text), RECORD_VERSION) : null;
     if (newerFile !== null) throw new UsageError('StoreFailed', newerFile);
