@@ -15,7 +15,7 @@ export interface EnsembleFingerprint {
   pzxid: string;
   deletions: number;
   znodes: { path: string; czxid: string; ctime: string }[];
-  /** Znodes at any depth, if `znodes` is empty. Their absence proves nothing, because the root does not reflect it. */
+  /** Further znodes at any depth. Their absence proves nothing, because the root does not reflect it. */
   nested?: EnsembleFingerprint['znodes'] | undefined;
   serverRun?: string | undefined;
 }
@@ -90,6 +90,22 @@ export async function readEnsembleFingerprint(
   }
   const nested = znodes.length > 0 ? [] : await sampleZnodes(client, listPathsFromRoot(usedPath).slice(1));
   return { pzxid, deletions, znodes, ...(nested.length > 0 && { nested }), serverRun: getServerRun(client) };
+}
+
+/**
+ * Adds the znode that a job uses. Another login for the same job can read it, but perhaps none of the top-level znodes.
+ *
+ * @throws ZooError if the request fails.
+ */
+export async function addZnodeToFingerprint(
+  client: ZooKeeper,
+  fingerprint: EnsembleFingerprint,
+  path: string,
+): Promise<EnsembleFingerprint> {
+  if (listFingerprintZnodes(fingerprint).some((znode) => znode.path === path)) return fingerprint;
+
+  const added = await sampleZnodes(client, [path]);
+  return added.length === 0 ? fingerprint : { ...fingerprint, nested: [...(fingerprint.nested ?? []), ...added] };
 }
 
 /**

@@ -16,6 +16,8 @@ export const planMessages = defineMessages('plan', {
   otherSource: 'the plan is for the source {planned}, and not for {now}',
   otherTargetEnsemble: 'the plan was saved for another target ensemble or chroot ({planned})',
   otherSourceEnsemble: 'the plan was saved from another source ensemble or chroot ({planned})',
+  unreadableSide:
+    'cannot apply the plan, because this session may not read {path} (NoAuth). Check the credentials and the address',
   needsLiveSource: 'the plan copies from an ensemble ({planned}), and not from a file',
   needsFileSource: 'the plan imports a file or folder ({planned}), and does not copy from an ensemble',
 

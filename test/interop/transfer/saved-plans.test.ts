@@ -7,9 +7,11 @@ import { toDigestId } from '../../sim/review/model.ts';
 import { parseAclList } from '../../sim/undo/choices.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import {
+  ANONYMOUS,
   at,
   AUTH,
   create,
+  FOREIGN,
   MIRROR,
   OVERWRITE,
   PRIVATE,
@@ -195,6 +197,22 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'saved plans', () => {
       await other.stopAll();
     }
     await expectExit(0, apply(...command));
+  });
+
+  test('a plan applies with a login that can read only its target, and names a missing login', async () => {
+    const server = await startStandaloneForTransferTests();
+    const { connectString } = server;
+    try {
+      const setUp = [`create /team "" ${FOREIGN},world:anyone:c`, `create /team/shop "" ${SHOP_ACL}`];
+      await expectExit(0, ['sh', connectString, '--yes', ...setUp.flatMap((line) => ['-c', line])], READER);
+      const command = [...checkOut({ flag: 'on' }).slice(0, 2), connectString, '/team/shop', '--acl', SHOP_ACL];
+      await expectExit(0, save(...command), READER);
+
+      expect((await expectExit(2, apply(...command), ANONYMOUS)).err).toContain('may not read /team/shop (NoAuth)');
+      expect((await expectExit(0, apply(...command))).out).toContain('1 created');
+    } finally {
+      await server.stopAll();
+    }
   });
 
   test('a plan with CRLF writes only its znodes, names the others, and can be undone', async () => {

@@ -1,7 +1,12 @@
 /** Records the two sides of a plan, and checks them on the machine that applies it. */
 
 import type { KeyedMessage } from '../../base/keyed-message.ts';
-import { compareWithFingerprint, readEnsembleFingerprint } from '../../client/ensemble-fingerprint.ts';
+import {
+  addZnodeToFingerprint,
+  compareWithFingerprint,
+  readEnsembleFingerprint,
+} from '../../client/ensemble-fingerprint.ts';
+import { getStatIfReadable } from '../../client/znode-existence.ts';
 import { planMessages } from '../../messages/plans.ts';
 import { escapeForDisplay } from '../../model/display-escape.ts';
 import { UsageError } from '../../model/errors.ts';
@@ -27,7 +32,11 @@ export async function recordSides(job: CopySides): Promise<PlanSides> {
   const { run, from, to } = job;
   const readFingerprint = async (side: LiveSubtreeRef) => {
     await run.prepare(side);
-    const fingerprint = await run.endpoint(side).read((client) => readEnsembleFingerprint(client, side.path));
+    const fingerprint = await run
+      .endpoint(side)
+      .read(async (client) =>
+        addZnodeToFingerprint(client, await readEnsembleFingerprint(client, side.path), side.path),
+      );
     // It depends on the server that answers, so it would make equal plans differ.
     return { ...fingerprint, serverRun: undefined };
   };
@@ -47,18 +56,32 @@ export async function checkSides(job: CopySides, plan: PlanSides): Promise<void>
   if (problem !== null) throw new UsageError('PlanMismatch', problem);
 }
 
-async function findOtherSide(job: CopySides, plan: PlanSides): Promise<KeyedMessage | null> {
-  const { run, from, to } = job;
-  const isOther = async (side: LiveSubtreeRef, fingerprint: PlanSides['fingerprints']['source']): Promise<boolean> => {
-    const match = await run.endpoint(side).read((client) => compareWithFingerprint(client, fingerprint));
-    return match === 'other' || match === 'doubtful';
-  };
+/** @param mismatch The result if the side is on another ensemble. */
+function findOtherEnsemble(
+  { run }: CopySides,
+  side: LiveSubtreeRef,
+  fingerprint: PlanSides['fingerprints']['source'],
+  mismatch: KeyedMessage,
+): Promise<KeyedMessage | null> {
+  return run.endpoint(side).read(async (client) => {
+    const match = await compareWithFingerprint(client, fingerprint);
+    if (match !== 'doubtful') return match === 'other' ? mismatch : null;
 
+    // A session without its credentials does not recognize the right ensemble either.
+    const isUnreadable = (await getStatIfReadable(client, side.path)) === undefined;
+    return isUnreadable ? planMessages.unreadableSide({ path: escapeForDisplay(side.path) }) : mismatch;
+  });
+}
+
+async function findOtherSide(job: CopySides, plan: PlanSides): Promise<KeyedMessage | null> {
+  const { from, to } = job;
   const target = await describeSide(job, to);
   if (target.path !== plan.target.path)
     return planMessages.otherTarget({ planned: plan.target.path, now: target.path });
-  if (await isOther(to, plan.fingerprints.target))
-    return planMessages.otherTargetEnsemble({ planned: plan.target.name });
+
+  const otherTarget = planMessages.otherTargetEnsemble({ planned: plan.target.name });
+  const targetProblem = await findOtherEnsemble(job, to, plan.fingerprints.target, otherTarget);
+  if (targetProblem !== null) return targetProblem;
 
   const named = { planned: plan.source.name };
   if (isLiveSource(from) !== (plan.fingerprints.source !== undefined))
@@ -67,6 +90,6 @@ async function findOtherSide(job: CopySides, plan: PlanSides): Promise<KeyedMess
   const source = await describeSide(job, from);
   if (source.path !== plan.source.path)
     return planMessages.otherSource({ planned: plan.source.path, now: source.path });
-  const isOtherSource = isLiveSource(from) && (await isOther(from, plan.fingerprints.source));
-  return isOtherSource ? planMessages.otherSourceEnsemble(named) : null;
+  if (!isLiveSource(from)) return null;
+  return findOtherEnsemble(job, from, plan.fingerprints.source, planMessages.otherSourceEnsemble(named));
 }

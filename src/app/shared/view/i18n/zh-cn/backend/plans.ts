@@ -16,6 +16,7 @@ export const plan: BackendTranslations<typeof planMessages> = {
     otherSource: '该计划的来源是 {planned}，而不是 {now}',
     otherTargetEnsemble: '该计划是为另一个目标集群或 chroot（{planned}）保存的',
     otherSourceEnsemble: '该计划是从另一个来源集群或 chroot（{planned}）保存的',
+    unreadableSide: '当前会话无权读取 {path}（NoAuth），因此无法应用该计划。请检查凭据和地址',
     needsLiveSource: '该计划从集群（{planned}）复制，而不是从文件导入',
     needsFileSource: '该计划导入文件或文件夹（{planned}），而不是从集群复制',
 
