@@ -197,7 +197,8 @@ export const hazardAdvice = defineMessages('hazardAdvice', {
   inUseSkipped: 'Let the replica catch up or drop it, or use --include-in-use.',
   applicationData: 'Run "zooscope lens" to inspect the application.',
   keptByNumber: 'To delete more, narrow --where and omit --keep-newest.',
-  replacesSecret: 'Exclude those znodes or restore their secrets in the source, or use --accept-placeholders.',
+  replacesSecret:
+    'Keep the secret with --ignore-field KEY of "zooscope import" or "zooscope copy", exclude those znodes, or use --accept-placeholders.',
   writesIgnoredField:
     'Give the target its own value first, correct --ignore-field or narrow it to the znodes that it is meant for, or use --accept-ignored-fields.',
   backupGaps: 'Copy a subtree that the backup has completely, or use --keep-going to keep the znodes that it may lack.',

@@ -16,7 +16,7 @@ async function expectExit(code: number, args: readonly string[]) {
 
 async function expectRefusal(args: readonly string[]): Promise<void> {
   const before = await readValues();
-  expect((await expectExit(2, args)).err).toContain('would replace a real secret');
+  expect((await expectExit(2, args)).err).toMatch(/would replace a real secret.* --ignore-field /);
   expect(await readValues()).toEqual(before);
 }
 

@@ -171,7 +171,8 @@ export const hazardNextStep: BackendTranslations<typeof hazardAdvice> = {
     inUseSkipped: '请等待副本追上或删除该副本，或使用 --include-in-use。',
     applicationData: '运行“zooscope lens”可检查该应用。',
     keptByNumber: '如需删除更多节点，请缩小 --where 的范围并去掉 --keep-newest。',
-    replacesSecret: '请排除这些节点或在来源中还原敏感信息，也可使用 --accept-placeholders。',
+    replacesSecret:
+      '请用“zooscope import”或“zooscope copy”的 --ignore-field KEY 保留敏感信息，或排除这些节点，也可使用 --accept-placeholders。',
     bypassesFormat: '请排除这些节点并用“set --format”写入，或使用 --accept-plain-text。',
     formatsUnknown: '请运行“zooscope formats list”查看原因。',
     emptyInput: '请检查生成输入的程序，或使用 --accept-empty。',
