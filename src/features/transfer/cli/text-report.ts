@@ -19,6 +19,7 @@ import type { ArchiveSummary } from './archive.ts';
 import type { DeletedZnodeList } from './deleted-znodes.ts';
 import { hasStoppedOnConflict } from './exit-code.ts';
 import { formatCounterSummary } from './format-counters.ts';
+import { listPrintableJobWarnings } from './format-warnings.ts';
 import { getResultPath, JobResultTracker } from './job-results.ts';
 import { formatLocalFileChanges } from './local-files.ts';
 import type { SubtreeOrExportFileArgument, TransferOperationAndOperands } from './parsed-command.ts';
@@ -53,7 +54,7 @@ export interface TextTransferReportOptions {
   readonly hasEarlierRun: boolean;
   /** Whether a check follows the job, and decides the exit code. */
   readonly awaitsCheck?: boolean;
-  /** The deletion of one znode prints its undo command only at a terminal, like `set`. */
+  /** The deletion of one znode prints its undo command only at a terminal or after a warning, like `set`. */
   readonly isTty?: boolean;
   readonly write: (text: string) => void;
 }
@@ -86,7 +87,7 @@ const STEPWISE_REASONS: Readonly<Record<Exclude<Atomicity, 'atomic'>, string>> =
 export function createTextTransferReport(options: TextTransferReportOptions): TransferReport {
   const { task, dryRun } = options;
   const write = (text: string): void => options.write(maskNamesInMessage(text));
-  const printsUndo = !('isLeaf' in task) || options.isTty === true;
+  const isLeaf = 'isLeaf' in task;
   const results = new JobResultTracker(task, options.hasEarlierRun);
   return {
     items(items) {
@@ -98,16 +99,15 @@ export function createTextTransferReport(options: TextTransferReportOptions): Tr
         if (line !== null) write(`${[line, ...formatPatch(item, PATCH_LABELS)].join('\n')}\n`);
       }
     },
-    end: (end, isResumable, archive = null, deleted, exitCode = 0) =>
-      write(
-        [
-          ...formatSummary(end, options, isResumable, exitCode),
-          ...('isLeaf' in task ? [] : formatDeleted(end, deleted, printsUndo ? archive : null)),
-          ...(printsUndo && !results.hasWrittenNothing(end) ? formatArchive(archive, end) : []),
-        ]
-          .map((line) => `${line}\n`)
-          .join(''),
-      ),
+    end(end, isResumable, archive = null, deleted, exitCode = 0) {
+      const printsUndo = !isLeaf || options.isTty === true || listPrintableJobWarnings(end).length > 0;
+      const lines = [
+        ...formatSummary(end, options, isResumable, exitCode),
+        ...(isLeaf ? [] : formatDeleted(end, deleted, archive)),
+        ...(printsUndo && !results.hasWrittenNothing(end) ? formatArchive(archive, end) : []),
+      ];
+      write(lines.map((line) => `${line}\n`).join(''));
+    },
   };
 }
 
