@@ -358,6 +358,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect(await readValues()).toEqual({});
   });
 
+  test('prints the undo command after the loss of a hidden ACL, and that undo names its substitute', async () => {
+    await create({ hidden: 'old' }, `${FOREIGN},world:anyone:r`);
+    const { out, undo } = await run(['delete', ...at('/hidden'), '--accept-acl']);
+    expect(out).toContain(`zooscope ${undo.join(' ')}`);
+
+    const undone = await run([...undo, '--accept-acl']);
+    expect(undone).toMatchObject({ code: 1, out: expect.stringContaining('/hidden  with a substitute ACL') });
+    expect(await readValues()).toEqual({ hidden: 'old' });
+  });
+
   test('reports a success in three lines, and the cause of a failure once', async () => {
     await create({ b: 'old' });
     const command = importFiles({ a: 'new', b: 'new' });

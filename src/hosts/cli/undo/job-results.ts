@@ -12,6 +12,7 @@ import { CONSOLE_UNDO_TEXTS_EN } from '#features/console/core/texts/undo.ts';
 
 const REASON_TEXTS: Readonly<Record<string, string>> = CONSOLE_UNDO_TEXTS_EN;
 const RULE_REASONS = ['ephemeral', 'exposesValue', 'aclMasked', 'writesFailed'];
+const SUBSTITUTE_ACL_REMARK = 'with a substitute ACL, because its own was hidden';
 /** Of two results for one znode, the one with the later action is reported. */
 const ACTIONS_BY_WEIGHT: readonly TransferZnodeAction[] = ['same', 'change', 'create', 'remove', 'leave', 'fail'];
 
@@ -105,6 +106,7 @@ export class UndoJobResults implements UndoDetailsListener {
 
     this.reasons.add(reason);
     if (action === 'leave' && RULE_REASONS.includes(reason)) this.#leftOut[reason] = (this.#leftOut[reason] ?? 0) + 1;
+    if (action === 'create' && reason === 'aclMasked') return { ...item, message: SUBSTITUTE_ACL_REMARK };
     return { ...item, message: message ?? REASON_TEXTS[`undoReason.${reason}`] ?? null };
   }
 }
