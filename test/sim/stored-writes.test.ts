@@ -34,7 +34,7 @@ async function record(file: string): Promise<void> {
   writeFileSync(file, gzipSync(JSON.stringify(world.store())));
 }
 
-test.each(['bce83a69', 'b38d5c57', '31b51295', 'c20a31a3', '6bc0b530'])(
+test.each(['bce83a69', 'b38d5c57', '31b51295', 'c20a31a3', '6bc0b530', '58629fc3'])(
   'the deletions that %s interrupted resume, and undoing everything restores the first tree',
   async (commit) => {
     const recordTo = process.env['ZOOSCOPE_RECORD_WRITES'];

@@ -23,10 +23,10 @@ test('the favourites and watches of 19ceb302 open', async () => {
   ]);
 });
 
-test('the labels of 565c7f62d open', async () => {
-  const harness = createServiceHarness({ stores: { bookmarks: loadSample('565c7f62d/bookmarks.json') } });
+test('the labels of 58629fc3 open', async () => {
+  const harness = createServiceHarness({ stores: { bookmarks: loadSample('58629fc3/bookmarks.json') } });
   expect(await harness.call('bookmarks.list', {})).toMatchObject([
-    { favourites: ['/config', '/配置'], labels: { '/配置': '订单 settings' } },
+    { favourites: ['/m/d/k 名', '/sn/d'], labels: { '/m/d/k 名': '订单 settings' } },
   ]);
 });
 
