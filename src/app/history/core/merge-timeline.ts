@@ -180,7 +180,13 @@ function placeAclChanges(series: ZnodeSeries): PlacedRow<ZnodeChange>[] {
     latest = row.zxid === null ? bound : [row.zxid, row.part];
     placed.unshift({ row, at: latest });
   }
-  return placed;
+
+  // An ACL change leaves the mzxid alone, so the mzxid of a later version can precede a logged change.
+  let earliest: Position = [0n, 0];
+  return placed.map(({ row, at }) => {
+    if (comparePositions(earliest, at) < 0) earliest = at;
+    return { row, at: earliest };
+  });
 }
 
 function findMissedChanges(

@@ -62,6 +62,11 @@ describe('mergeTimeline', () => {
       'create, data 1-6?, setData7, data 8-11?, setData12',
     ],
     ['marks missed ACL versions', [state(1, 1, 0, {}, 3)], 'create, acl 1-2?, setAcl3'],
+    [
+      'places the ACL changes that only a stat shows after a logged one',
+      [logs(0, 9), txn('create', 1), txn('setAcl', 5, 1), state(1, 1, 0, {}, 2), state(1, 1, 0, {}, 3)],
+      'create, setAcl1, setAcl2, setAcl3',
+    ],
     ['starts a new series for a recreated znode', [state(1, 1, 0), state(5, 5, 0)], 'create, ?, delete, ?, create'],
     ['does not apply an absence to a later znode', [absent(4), state(5, 5, 0)], 'create'],
     ['marks the time since a deletion', [state(1, 1, 0), absent(4)], 'create, ?, delete, ?'],
