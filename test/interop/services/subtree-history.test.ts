@@ -272,6 +272,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the changes of a subt
     expect(describeRows((await ask(sinceMs)).rows)).toEqual({ flag: '!change rewritten', young: '!change written' });
   });
 
+  test('a znode that was recreated with another value says so, and restores the old value', async () => {
+    await createTree('/replaced', { flag: 'on' });
+    const { app, takeSnapshot, ask } = await openApp('/replaced');
+    await takeSnapshot();
+    const sinceMs = await markTime();
+    await other.delete('/replaced/flag');
+    await other.create('/replaced/flag', 'off');
+
+    const { rows, question } = await ask(sinceMs);
+    expect(describeRows(rows)).toEqual({ flag: 'change data created' });
+    await restore(app, question, [{ path: 'flag', below: false }]);
+    expect(await readText('/replaced/flag')).toBe('on');
+  });
+
   test('a setting has a range of times, until another source has the version in between', async () => {
     await createTree('/yaml', { 'app.yaml': 'a: 1\nb: 1\n' });
     const { app, takeSnapshot, ask, listPoints } = await openApp('/yaml');

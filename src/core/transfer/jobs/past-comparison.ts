@@ -151,6 +151,8 @@ export class PastComparison {
     if (!differences.includes('data')) {
       if (now.ctime >= sinceMs) facts.push('created');
       else if (now.mtime >= sinceMs || (isSame && before?.mzxid !== now.mzxid)) facts.push(write);
+    } else if (before !== null && !isSame && now.ctime >= sinceMs) {
+      facts.push('created');
     }
     if (!differences.includes('acl') && isSame && before?.aversion !== now.aversion) facts.push('aclSet');
     return facts;
