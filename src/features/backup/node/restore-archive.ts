@@ -13,7 +13,7 @@ import { toFileError } from '#platform/files/file-error.ts';
 import type { ByteChunks } from '#server/log/stream-codec.ts';
 import { dataDirErrors } from '../../data-dir/contract/errors.ts';
 import { DataDir } from '../../data-dir/core/data-dir.ts';
-import { createDataDirFilesAtEpoch, throwIfEpochTooLow } from '../../data-dir/core/new-data-dir.ts';
+import { createDataDirFilesAtEpoch, resetConfigZnode, throwIfEpochTooLow } from '../../data-dir/core/new-data-dir.ts';
 import { findZxidAtTime, rebuildLatestTree, rebuildTreeAtZxid } from '../../data-dir/core/point-in-time.ts';
 import type { DataDirReadOptions } from '../../data-dir/core/ports.ts';
 import type { ReplayedTree } from '../../data-dir/core/replayed-tree.ts';
@@ -23,7 +23,7 @@ import { createLensSourceForDataDir } from '../../lenses/service/lens-source.ts'
 import { restoreMessages } from '../contract/restore-messages.ts';
 import type { StoredFile } from '../core/manifest.ts';
 import { ArchiveHistory, describeOmissions } from '../core/restore/archive-history.ts';
-import { dropSessions, listEphemeralPaths, readMemberLines, resetConfigZnode } from '../core/restore/prepare-tree.ts';
+import { dropSessions, listEphemeralPaths, readMemberLines } from '../core/restore/prepare-tree.ts';
 import { chooseRestoreEpoch } from '../core/restore/restore-epoch.ts';
 import { DamagedArchiveError, IncompleteArchiveError, listRemainingSteps } from '../core/restore/restore-plan.ts';
 import type { RestorePlan, RestoreResult } from '../core/restore/restore-plan.ts';

@@ -3,17 +3,29 @@
  * not fuzzy.
  */
 
+import { EMPTY_BYTES } from '#core/base/bytes.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { formatSnapshotFileName } from '#server/log/file-names.ts';
 import { serializeSnapshotFile } from '#server/log/snapshot-writer.ts';
 import type { ByteChunks } from '#server/log/stream-codec.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { dataDirErrors } from '../contract/errors.ts';
+import { CONFIG_NODE_PATH } from '#core/model/znode-path.ts';
 import { getZxidEpoch, makeZxid } from '#core/model/zxid.ts';
 import type { DataDir } from './data-dir.ts';
 import { throwIfPartialTree } from './point-in-time.ts';
 import type { ReplayedTree } from './replayed-tree.ts';
 import type { DataDirContentByPath } from './ports.ts';
+
+/**
+ * Empties `/zookeeper/config`. An ensemble fills it again from its own configuration. A standalone server does not, and
+ * Curator would follow the old addresses to the original servers.
+ */
+export function resetConfigZnode({ tree, snapshotHasConfig }: ReplayedTree): void {
+  const context = { zxid: 0n, timeMs: 0n, changes: null };
+  if (snapshotHasConfig) tree.state.setData(CONFIG_NODE_PATH, EMPTY_BYTES, 0, context);
+  else tree.state.delete(CONFIG_NODE_PATH, context);
+}
 
 /**
  * Returns the files of a new data directory whose snapshot contains the tree in `replayed`. The caller must not use

@@ -14,7 +14,7 @@ import { MAX_ZXID } from '../core/data-dir.ts';
 import { inspectDataDir } from '../core/inspect.ts';
 import { searchNodeChanges, readNodeHistoryPage, readNodeAtZxid } from '../core/node-history.ts';
 import { rebuildLatestTree, rebuildTreeAtZxid } from '../core/point-in-time.ts';
-import { createDataDirFiles, createRepairedDataDirFiles } from '../core/new-data-dir.ts';
+import { createDataDirFiles, createRepairedDataDirFiles, resetConfigZnode } from '../core/new-data-dir.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
 import { summarizeTxnLogs, summarizeSessionChanges, buildActivityHistogram } from '../core/summary.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
@@ -132,7 +132,11 @@ function createNewDataDirHandlers(
         shown: { zxid },
       } = getOpenDataDir(connectionId);
       const name = `${files.find(connectionId)?.state.name.slice(0, 60)} ${formatHexId(zxid)}`;
-      const seed = createDataDirFiles(await rebuildTreeAtZxid(dir, zxid, call));
+
+      const replayed = await rebuildTreeAtZxid(dir, zxid, call);
+      resetConfigZnode(replayed);
+      const seed = createDataDirFiles(replayed);
+
       const options = { ...SINGLE_SERVER, name };
       const { profileId } = await localEnsembles.create(options, (directory) =>
         provider.dataDisk.seed(directory, seed),

@@ -28,13 +28,3 @@ export const readMemberLines = ({ tree }: ReplayedTree): string[] =>
   decodeUtf8(tree.node(CONFIG_NODE_PATH)?.data ?? EMPTY_BYTES)
     .split('\n')
     .filter((line) => line.startsWith('server.'));
-
-/**
- * Empties `/zookeeper/config`. An ensemble fills it again from its own configuration. A standalone server does not, and
- * Curator would follow the old addresses to the original servers.
- */
-export function resetConfigZnode({ tree, snapshotHasConfig }: ReplayedTree): void {
-  const context = { zxid: 0n, timeMs: 0n, changes: null };
-  if (snapshotHasConfig) tree.state.setData(CONFIG_NODE_PATH, EMPTY_BYTES, 0, context);
-  else tree.state.delete(CONFIG_NODE_PATH, context);
-}
