@@ -118,11 +118,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await other.setAcl(`${root}/locked`, [{ ...OPEN, perms: 19 }]);
   }
 
-  async function expectFiveChanges(page: Page): Promise<void> {
+  async function expectFiveChanges(page: Page, rowCount = 7): Promise<void> {
     const changes = { 'app.yaml': '2 settings', flag: 'Data', added: 'Created', gone: 'Deleted', locked: 'ACL' };
     for (const [name, text] of Object.entries(changes))
       await getDifferenceRow(page, name).getByText(text).first().waitFor();
-    expect(await readRows(page, 'Differences')).toHaveLength(7);
+    expect(await readRows(page, 'Differences')).toHaveLength(rowCount);
   }
 
   test('the live stats name what they cannot see, and keeping history then shows all five changes', async () => {
@@ -221,6 +221,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await createConfig('/logs');
     const sinceMs = await markTime();
     await makeFiveChanges('/logs');
+    await suite.other.create('/logs/brief');
+    await suite.other.delete('/logs/brief');
     const { page, app } = await suite.open();
     await backUp(await app.api(), { kind: 'local', path: suite.server.configFile });
 
@@ -231,7 +233,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await enterTime(page, Date.now() + 60_000);
     await page.getByText('That time is in the future').waitFor();
     await enterTime(page, sinceMs);
-    await expectFiveChanges(page);
+    await getSubtreeChanges(page).getByText('Children were deleted').click();
+    await getSubtreeChanges(page).getByText('The deleted children were created after this time.').waitFor();
+    expect(await getSubtreeChanges(page).getByRole('button', { name: 'Add a source…' }).count()).toBe(0);
+    await expectFiveChanges(page, 8);
     for (const name of ['gone', 'locked'])
       await getDifferenceRow(page, name).getByText(formatHexId(suite.other.sessionId)).waitFor();
     await captureScreenshotVariants(app, page, 'changes-logs');
@@ -339,6 +344,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'changes s
     await captureScreenshotVariants(app, page, 'changes-source-unproven');
     await dialog.getByRole('button', { name: 'It is from this ensemble' }).click();
     await getDifferenceRow(page, 'flag').waitFor();
+    await getSubtreeChanges(page)
+      .getByText(/^Not compared: ACLs.* gets its parent’s ACL/)
+      .waitFor();
 
     await page.getByRole('button', { name: 'Add a source…' }).click();
     await add(foreign);

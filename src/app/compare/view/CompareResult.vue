@@ -16,6 +16,7 @@ import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
+import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import SegmentedSwitch from '../../shared/view/components/base/SegmentedSwitch.vue';
 import Select from '../../shared/view/components/base/Select.vue';
 import FilterField from '../../shared/view/components/patterns/FilterField.vue';
@@ -241,6 +242,7 @@ function openZnode(item: TransferZnodeResult, side = listLiveSides(item)[0]): vo
   />
   <template v-else>
     <p v-if="cutText" class="muted note">{{ cutText }}</p>
+    <NoticeBar v-if="past?.warning" class="note" severity="warning" :text="past.warning" />
     <FoldedAclsLine :list="list" />
     <DifferenceView
       class="fills"

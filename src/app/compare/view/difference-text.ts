@@ -22,6 +22,8 @@ export interface PastResult {
   readonly allClear: string;
   /** Names what an all-clear does not cover. */
   readonly uncompared: string | undefined;
+  /** Names what the rows do not show, and what a restore cannot bring back. */
+  readonly warning: string | undefined;
   readonly notes: readonly NoteColumn[];
   /** Completes or replaces the text that any comparison has for a row. */
   readonly describe: (row: CompareRow, text: string) => string;

@@ -92,12 +92,15 @@ watch(problem, (now) => {
         </span>
       </template>
       <template #row-note="{ row }">
-        <NoticeBar v-if="explainRow(row)" :text="explainRow(row) ?? ''">
-          <Button v-if="hasOnlyLostChildren(row)" size="small" @click="emit('addSource')">{{
+        <NoticeBar v-if="explainRow(row, evidence)" :text="explainRow(row, evidence) ?? ''">
+          <Button
+            v-if="!hasOnlyLostChildren(row)"
+            size="small"
+            @click="openHistory(connectionId, toAbsolutePath(path, row.path), 'versions')"
+            >{{ t('changesSince.showVersions') }}</Button
+          >
+          <Button v-else-if="evidence.kind !== 'logs'" size="small" @click="emit('addSource')">{{
             t('changesSince.addSource')
-          }}</Button>
-          <Button v-else size="small" @click="openHistory(connectionId, toAbsolutePath(path, row.path), 'versions')">{{
-            t('changesSince.showVersions')
           }}</Button>
         </NoticeBar>
       </template>

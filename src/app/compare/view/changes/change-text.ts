@@ -157,14 +157,27 @@ export const hasOnlyLostChildren = ({ item: { action, facts = [] } }: CompareRow
   action !== 'remove' && facts.length > 0 && facts.every((fact) => fact === 'lostChildren');
 
 /** Says why a row cannot be ticked. It returns undefined for any other row. */
-export function explainRow(row: CompareRow): string | undefined {
+export function explainRow(row: CompareRow, evidence: Evidence): string | undefined {
   const { kind, reason, facts = [], cannotRestore } = row.item;
   if (reason === 'unreadable') return t('changesSince.why.unreadable');
   if (cannotRestore !== true && !facts.includes('omitted')) return undefined;
   if (kind === 'ephemeral') return t('changesSince.why.ephemeral');
   if (facts.includes('lockedOut') || facts.includes('unreadable')) return t('changesSince.why.unreadable');
-  if (hasOnlyLostChildren(row)) return t('changesSince.why.lostChildren');
-  return t('changesSince.why.noValue');
+  if (!hasOnlyLostChildren(row)) return t('changesSince.why.noValue');
+  return t(evidence.kind === 'logs' ? 'changesSince.why.laterChildren' : 'changesSince.why.lostChildren');
+}
+
+function describeOmissions(omits: Evidence['omits'], message: 'uncompared' | 'withoutAcls'): string | undefined {
+  if (omits.length === 0) return undefined;
+
+  const what = omits.map((each) => t(`changesSince.omissions.${each}`)).join(t('common.list'));
+  return t(`changesSince.${message}`, { what });
+}
+
+/** The stats reveal the ephemeral znodes that a base lacks, so the rows need no warning about those. */
+function warnOfOmissions({ omits }: Evidence): string | undefined {
+  const unseen = omits.filter((each) => each !== 'ephemerals');
+  return describeOmissions(unseen, omits.includes('acls') ? 'withoutAcls' : 'uncompared');
 }
 
 /** @param hasEarlier Whether differences from before the time are hidden. */
@@ -175,14 +188,14 @@ export function describePastResult(
   hasEarlier: boolean,
 ): PastResult {
   const { evidence, sinceMs } = question;
-  const omitted = evidence.omits.map((each) => t(`changesSince.omissions.${each}`));
   return {
     notes: listChangeColumns(question, further, znodes),
     hint: t('changesSince.selectHint'),
     allClear: t(hasEarlier ? 'changesSince.allEarlier' : 'changesSince.none', { time: formatChangeTime(sinceMs) }),
-    uncompared:
-      omitted.length === 0 ? undefined : t('changesSince.uncompared', { what: omitted.join(t('common.list')) }),
+    uncompared: describeOmissions(evidence.omits, 'uncompared'),
+    warning: warnOfOmissions(evidence),
     describe: (row, text) => describePastRow(row, text, question),
-    hasDiff: (row) => explainRow(row) === undefined || (row.item.action === 'remove' && row.item.stats?.a != null),
+    hasDiff: (row) =>
+      explainRow(row, evidence) === undefined || (row.item.action === 'remove' && row.item.stats?.a != null),
   };
 }

@@ -62,6 +62,8 @@ export const changesSinceMessages = {
   selectHint: 'Select the changes to revert',
   none: 'No change was found since {time}',
   uncompared: 'Not compared: {what}.',
+  withoutAcls:
+    'Not compared: {what}. A recreated znode gets its parent’s ACL, which may be more open than its own was.',
   omissions: {
     ephemerals: 'ephemeral znodes',
     acls: 'ACLs',
@@ -85,7 +87,9 @@ export const changesSinceMessages = {
     ephemeral: 'An ephemeral znode belongs to its session, and cannot be restored.',
     unreadable: 'This connection may not read the znode, so it cannot be compared or restored.',
     lostChildren:
-      'This source does not have the deleted children. They were ephemeral, or were created after it. The logs in a server’s data directory name them.',
+      'This source does not have the deleted children. They were ephemeral, or were created after it. The logs in a server’s data directory name those that existed at the chosen time.',
+    laterChildren:
+      'The deleted children were created after this time. To find them in the logs, select Browse in the menu beside the source’s name, and open Changes.',
     noValue: 'This source has no other value to restore. The versions of the znode may have one.',
   },
   addSource: 'Add a source…',

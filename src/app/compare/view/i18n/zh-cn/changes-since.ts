@@ -65,6 +65,7 @@ export const changesSinceMessages: TranslationOf<typeof en> = {
   selectHint: '请选择要还原的变更',
   none: '自 {time} 起未发现变更',
   uncompared: '未比较：{what}。',
+  withoutAcls: '未比较：{what}。重新创建的节点将获得父节点的 ACL，可能比其原有的 ACL 更宽松。',
   omissions: { ephemerals: '临时节点', acls: 'ACL', secrets: '已脱敏的值', znodes: '文件中未包含的节点' },
   after: '{time} 之后',
   between: '{from} – {to}',
@@ -83,7 +84,9 @@ export const changesSinceMessages: TranslationOf<typeof en> = {
     ephemeral: '临时节点属于其会话，无法恢复。',
     unreadable: '此连接无权读取该节点，因此无法比较或恢复。',
     lostChildren:
-      '此来源中没有被删除的子节点。它们是临时节点，或创建于此来源之后。服务器数据目录中的事务日志记录了它们。',
+      '此来源中没有被删除的子节点。它们是临时节点，或创建于此来源之后。服务器数据目录中的事务日志记录了其中在所选时间存在的子节点。',
+    laterChildren:
+      '被删除的子节点创建于此时间之后。要在事务日志中查找它们，请在来源名称旁的菜单中选择“浏览”，然后打开“变更”。',
     noValue: '此来源中没有可恢复的其他值。该节点的版本中可能有。',
   },
   addSource: '添加来源…',
