@@ -4,8 +4,20 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { formatIgnoredField } from '#core/model/ignored-fields.ts';
+import { parseAclList } from '../../sim/undo/choices.ts';
 import { listNamedSettings } from '../../support/setting-names.ts';
-import { at, create, MIRROR, OVERWRITE, readValues, run, runJson, useScriptServer, world } from './script-support.ts';
+import {
+  at,
+  create,
+  MIRROR,
+  OVERWRITE,
+  PRIVATE,
+  readValues,
+  run,
+  runJson,
+  useScriptServer,
+  world,
+} from './script-support.ts';
 
 useScriptServer();
 
@@ -93,9 +105,12 @@ describe('a list in another order', () => {
 
 test.each(['/**/password:*', '/ds[0]/password:*'])('%s keeps its znode if a new item name is accepted', async (key) => {
   await createSides({ 'ds[0]': ['', ''], 'ds[0]/name': ['primary', 'main'], 'ds[0]/password': ['STAGING', 'PROD'] });
+  await world.superuser.setAcl(`${world.root}/a/ds[0]/password`, parseAclList(PRIVATE), -1);
 
   expect(await run(copy(...OVERWRITE, ...ignore(key), '--accept-ignored-fields'))).toMatchObject({ code: 0 });
   expect(await readTarget()).toMatchObject({ 'ds[0]/name': 'primary', 'ds[0]/password': 'PROD' });
+  // Only the value is ignored, so the znode still gets the source's private ACL.
+  expect((await world.superuser.getAcl(`${world.root}/b/ds[0]/password`)).acl).toEqual(parseAclList(PRIVATE));
 });
 
 test('an item whose name is ignored too, and a key in another spelling, keep their values', async () => {

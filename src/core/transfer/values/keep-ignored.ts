@@ -69,7 +69,7 @@ function* keepZnode(
   if (yield* isInRenamedItem(matcher, change)) {
     const changed = [`its list item has another name in the source; ${SAME_ORDER}`];
     // `ZNODE:*` names the znode itself, whichever item it belongs to.
-    return keys.includes(ANY_KEY) ? { changed, keepsZnode: true } : { changed };
+    return keys.includes(ANY_KEY) ? { changed, keepsZnode: true, data: target.data } : { changed };
   }
 
   const kept = { changed: [], partialKeys: naming.every(({ isPartial }) => isPartial) ? keys : undefined };

@@ -7,6 +7,7 @@
 import { UsageError } from '../../model/errors.ts';
 import type { JobSpec, SelectedTransferZnode } from '../api.ts';
 import type { SettingsRefusal } from '../findings.ts';
+import { policyAllowsRemoval } from '../options.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord, isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ValueStage } from '../values/map-pairs.ts';
@@ -91,13 +92,14 @@ export function guardKeptAcls({ raise }: RuleContext): WriteRule {
 }
 
 /** A znode that is an ignored setting stays with its ancestors, as an excluded one does. */
-export function keepIgnoredZnodes({ raise }: RuleContext): WriteRule {
+export function keepIgnoredZnodes({ raise, policy }: RuleContext): WriteRule {
   return (step) => {
     const { ignored } = step.findings;
-    if (!ignored?.keepsZnode || !(step.action === 'remove' || overwritesData(step))) return step;
+    if (!ignored?.keepsZnode || step.action === 'none') return step;
 
-    if (ignored.keys !== '') raise('writesIgnoredField', step.path, ignored.keys);
-    return skipZnode(step, 'excluded', 'the znode is an ignored setting', false);
+    // The value stays, but the job gives its list item another name.
+    if (ignored.keys !== '' && policyAllowsRemoval(policy)) raise('writesIgnoredField', step.path, ignored.keys);
+    return step.action === 'remove' ? skipZnode(step, 'excluded', 'the znode is an ignored setting', false) : step;
   };
 }
 
