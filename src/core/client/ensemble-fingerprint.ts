@@ -127,8 +127,12 @@ export async function compareWithFingerprint(
     const paths = [...recorded.map(({ path }) => path), '/'];
     const stats = await Promise.all(paths.map((path) => getStatIfReadable(client, path, options)));
     const creations = recorded.map(({ czxid, ctime }) => ({ czxid: BigInt(czxid), ctime: BigInt(ctime) }));
-    if (creations.some((creation, at) => isSameZnode(creation, stats[at]))) return 'same';
-    if (isContradiction(fingerprint, stats.at(-1), stats.slice(0, znodes.length))) return 'other';
+    const firstSame = creations.findIndex((creation, at) => isSameZnode(creation, stats[at]));
+    const isContradicted = isContradiction(fingerprint, stats.at(-1), stats.slice(0, znodes.length));
+    // A clone from an old backup may have a nested znode, and lack all the recorded top-level ones.
+    const isOldClone = isContradicted && znodes.length > 0 && firstSame >= znodes.length;
+    if (firstSame !== -1 && !isOldClone) return 'same';
+    if (isContradicted) return 'other';
     if (serverRun !== undefined && serverRun === getServerRun(client)) return 'same';
     return znodes.length > 0 ? 'doubtful' : 'plausible';
   };

@@ -24,6 +24,8 @@ const createRoot = (pzxid: bigint, deletions: number) => ({
 const APP = { czxid: 10n, ctime: 500n };
 const RECORDED_ZNODES = [{ path: '/app', czxid: '10', ctime: '500' }];
 const FINGERPRINT: EnsembleFingerprint = { pzxid: '10', deletions: 0, znodes: RECORDED_ZNODES };
+const SHOP_CONFIG = { czxid: 5n, ctime: 200n };
+const WITH_NESTED = { ...FINGERPRINT, nested: [{ path: '/shop/config', czxid: '5', ctime: '200' }] };
 const NO_ZNODES: EnsembleFingerprint = { pzxid: '0', deletions: 0, znodes: [] };
 const OWN: Tree = { '/': createRoot(10n, 0), '/app': APP };
 const OTHER: Tree = { '/': createRoot(3n, 0), '/app': { czxid: 3n, ctime: 900n } };
@@ -52,6 +54,18 @@ describe('comparing a fingerprint', () => {
     ['neither a znode nor a server run is known', 'plausible', NO_ZNODES, OWN],
     ["the root's pzxid has decreased", 'other', FINGERPRINT, { '/': createRoot(9n, 4) }],
     ['the znode has become unreadable', 'doubtful', FINGERPRINT, { ...OWN, '/app': 'unreadable' }],
+    [
+      'only a nested znode is readable',
+      'same',
+      WITH_NESTED,
+      { ...OWN, '/app': 'unreadable', '/shop/config': SHOP_CONFIG },
+    ],
+    [
+      'a clone has only the older, nested znode',
+      'other',
+      WITH_NESTED,
+      { '/': createRoot(4n, 0), '/shop/config': SHOP_CONFIG },
+    ],
     [
       'the znode was recreated in the same millisecond',
       'doubtful',
