@@ -41,6 +41,9 @@ async function relocateArchive(home: string, record: UndoRecord): Promise<UndoRe
   const archive = resolve(home, 'trash', basename(record.archive));
   if (archive === record.archive || !isTrashEntry(archive)) return record;
 
+  // A resumed job writes to the recorded path, so the copy of an unfinished archive may be outdated.
+  if (record.bytes === undefined && (await findArchive(record)) !== null) return record;
+
   const relocated = { ...record, archive };
   return (await findArchive(relocated)) === null ? record : relocated;
 }

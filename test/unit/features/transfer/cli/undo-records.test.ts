@@ -1,4 +1,4 @@
-import { cpSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { openCommandLineJournal } from '#features/console/cli/journal.ts';
@@ -52,4 +52,20 @@ test('finding a job with an automatic archive reads only its own record', async 
       JSON.stringify({ ...record, atMs: index, archive, bytes: 1 }),
     );
   expect(await findArchivedJob(home, 'cccccccc')).toMatchObject({ file: archive });
+});
+
+test("a copied data folder uses its own copy of an unfinished archive only if the job's is gone", async () => {
+  const [{ record }] = (await listArchivedJobs(home)) as [RecordedJob];
+  const name = '2030-01-01T000000Z-eeeeee.jsonl.gz';
+  const archive = join(home, name);
+  const copy = join(home, 'trash', `${name}.part`);
+  mkdirSync(join(home, 'trash'), { recursive: true });
+  writeFileSync(copy, 'first run');
+  writeFileSync(`${archive}.part`, 'first run, resumed run');
+  const unfinished = { ...record, state: 'unfinished', archive, bytes: undefined };
+  writeFileSync(join(home, 'undo/2030-01-01T000000Z-eeeeeeee.json'), JSON.stringify(unfinished));
+  expect(await findArchivedJob(home, 'eeeeeeee')).toMatchObject({ file: `${archive}.part` });
+
+  rmSync(`${archive}.part`);
+  expect(await findArchivedJob(home, 'eeeeeeee')).toMatchObject({ file: copy });
 });
