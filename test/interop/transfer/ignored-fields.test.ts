@@ -105,12 +105,12 @@ describe('a list in another order', () => {
 
 test.each(['/**/password:*', '/ds[0]/password:*'])('%s keeps its znode if a new item name is accepted', async (key) => {
   await createSides({ 'ds[0]': ['', ''], 'ds[0]/name': ['primary', 'main'], 'ds[0]/password': ['STAGING', 'PROD'] });
-  await world.superuser.setAcl(`${world.root}/a/ds[0]/password`, parseAclList(PRIVATE), -1);
+  await world.superuser.setACL(`${world.root}/a/ds[0]/password`, parseAclList(PRIVATE), -1);
 
   expect(await run(copy(...OVERWRITE, ...ignore(key), '--accept-ignored-fields'))).toMatchObject({ code: 0 });
   expect(await readTarget()).toMatchObject({ 'ds[0]/name': 'primary', 'ds[0]/password': 'PROD' });
   // Only the value is ignored, so the znode still gets the source's private ACL.
-  expect((await world.superuser.getAcl(`${world.root}/b/ds[0]/password`)).acl).toEqual(parseAclList(PRIVATE));
+  expect((await world.superuser.getACL(`${world.root}/b/ds[0]/password`)).acl).toEqual(parseAclList(PRIVATE));
 });
 
 test('an item whose name is ignored too, and a key in another spelling, keep their values', async () => {
@@ -216,6 +216,7 @@ describe('an argument that matches nothing', () => {
       'password',
       'db.pasword',
       'dbpassword',
+      'spring.db.password',
       '*password*',
       '/elsewhere:db.password',
       'db/password',
@@ -226,6 +227,22 @@ describe('an argument that matches nothing', () => {
     const { code, err } = await run(copy(...OVERWRITE, ...ignore(...mistakes)));
     expect([code, await readTarget()]).toEqual([2, { 'app.yml': yaml('p', 1) }]);
     expect(err.match(/matches nothing; use (?:\/app.yml:)?db.password/g)).toHaveLength(mistakes.length);
+  });
+
+  test('is refused if it ends with the path of a secret znode', async () => {
+    await createSides({ db: ['', ''], 'db/password': ['TODO', 'PROD'] });
+    const { code, err } = await run(copy(...OVERWRITE, ...ignore('spring.db.password')));
+    expect([code, err]).toEqual([2, expect.stringContaining('use /db/password:*')]);
+  });
+
+  test('only warns if a shared list has longer keys for other settings', async () => {
+    const both = (text: string) => [text.replaceAll('X', '2'), text.replaceAll('X', '1')] as const;
+    const values = both('server: {port: X}\npassword: pX\nreplica: {db: {password: pX}}\n');
+    await createSides({ 'app.yml': values });
+
+    const shared = ignore('management.server.port', 'mail.password', 'primary.db.password');
+    expect(await runJson(copy(...OVERWRITE, ...shared))).toMatchObject({ code: 0, warnings: ['unmatchedField'] });
+    expect(await readTarget()).toEqual({ 'app.yml': values[0] });
   });
 
   test('gets advice that leaves none of the settings unprotected', async () => {

@@ -110,7 +110,7 @@ function* findNearMisses(unmatched: readonly Argument[], change: ValueChange): T
   for (const { text, fields, nearMissTests } of unmatched) {
     yield;
     const isNear = (key: readonly KeyPart[]) =>
-      nearMissTests.some((test) => test({ path, parts: [...ofZnode, ...key] }));
+      nearMissTests.some((test) => test({ path, parts: [...ofZnode, ...key], key }));
     const keys = inValue.filter(isNear);
     const meansZnode = isNear([]) && (keys.length === 0 || !isNamedLikeFile(path));
 

@@ -13,12 +13,15 @@ import {
   toSuffix,
   type KeyPart,
 } from '../../model/setting-address.ts';
+import { isSecretName } from '../../values/secrets.ts';
 
 export interface ChangedSetting {
   /** The relative path of its znode. */
   readonly path: string;
   /** The parts of that path, and then those of the key within the value, if the value has settings. */
   readonly parts: readonly KeyPart[];
+  /** Only the parts of the key within the value. */
+  readonly key: readonly KeyPart[];
 }
 
 export type NearMissTest = (setting: ChangedSetting) => boolean;
@@ -63,8 +66,10 @@ function createKeyTest(typed: string): NearMissTest {
 
   const suffix = toSuffix(wanted);
   const dotted = relaxSpelling(text);
-  return ({ parts }) =>
+  return ({ parts, key }) =>
     relateKey(wanted, parts) === 'group' ||
+    endsWithSecretKey(wanted, parts) ||
+    endsWithSecretKey(wanted, key) ||
     suffix.some((misspelled) => endsLike(suffix, parts, misspelled)) ||
     endsLike(
       suffix,
@@ -72,6 +77,13 @@ function createKeyTest(typed: string): NearMissTest {
     ) ||
     isTypo(dotted, relaxSpelling(formatKey(parts.slice(-wanted.length - 1))));
 }
+
+/**
+ * Recognises `spring.db.password` for `db.password`. Shorter or other keys do not count, because a shared list may name
+ * `mail.password` or `management.server.port` for a service that changes `password` or `server.port`.
+ */
+const endsWithSecretKey = (wanted: readonly KeyPart[], key: readonly KeyPart[]): boolean =>
+  key.length > 1 && isSecretName(key.at(-1)?.text ?? '') && endsLike(toSuffix(key), wanted);
 
 /** @param misspelled The one part that may have a typo. */
 function endsLike(suffix: readonly KeyPart[], parts: readonly KeyPart[], misspelled?: KeyPart): boolean {
