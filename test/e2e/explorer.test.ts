@@ -48,7 +48,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the explo
     const distinct = getTreeRow(page, SERVICES[0]!).getByText('OrderCommandService', { exact: true });
     expect(await distinct.evaluate((element) => element.scrollWidth <= element.clientWidth)).toBe(true);
     await getStatusLine(page)
-      .getByRole('button', { name: /Standalone 0x[\da-f]+$/ })
+      .getByRole('button', { name: /Standalone/ })
+      .waitFor();
+    await getStatusLine(page)
+      .getByText(/zxid\s*0x[\da-f]+/)
       .waitFor();
     await captureScreenshotVariants(app, page, 'explorer');
 

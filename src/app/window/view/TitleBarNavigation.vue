@@ -120,7 +120,7 @@ watch(() => usePathListsStore().getReadTime(workbench.shownId ?? ''), checkRecen
   flex: 0 10000 clamp(420px, 28vw, 640px);
   align-items: center;
   gap: 2px;
-  min-width: 220px;
+  min-width: 188px;
   margin-inline: var(--s-2);
 }
 
