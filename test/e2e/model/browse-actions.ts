@@ -173,7 +173,7 @@ export const BROWSE_ACTIONS: ModelActions = {
     choose: chooseTab,
     canRun: (driver, key) => findTab(driver, key)?.isPreview === true && driver.shown.tabs.length <= MAX_PINNED_TABS,
     async run(driver, key) {
-      await driver.click({ selector: `${findTab(driver, key)!.selector} > svg` }, { clickCount: 2 });
+      await driver.click({ selector: `${findTab(driver, key)!.selector} > :first-child` }, { clickCount: 2 });
       await driver.waitUntil(`${key} is pinned`, () => findTab(driver, key)?.isPreview === false);
     },
   },
@@ -183,7 +183,7 @@ export const BROWSE_ACTIONS: ModelActions = {
     choose: chooseTab,
     canRun: (driver, key) => findTab(driver, key) !== undefined && !isFocused(driver, key),
     async run(driver, key) {
-      await driver.click({ selector: `${findTab(driver, key)!.selector} > svg` });
+      await driver.click({ selector: `${findTab(driver, key)!.selector} > :first-child` });
       await driver.waitUntil(`${key} is shown`, () => isFocused(driver, key));
     },
   },
@@ -194,7 +194,7 @@ export const BROWSE_ACTIONS: ModelActions = {
     canRun: (driver, key) => findTab(driver, key) !== undefined,
     async run(driver, key) {
       const tab = findTab(driver, key)!;
-      await driver.click({ selector: `${tab.selector} > svg` }, { button: 'middle' });
+      await driver.click({ selector: `${tab.selector} > :first-child` }, { button: 'middle' });
       if (tab.isDirty) await clickDialogButton(driver, 'Discard');
       await driver.waitUntil(`${key} is closed`, () => findTab(driver, key) === undefined);
       driver.model.editors.delete(key);
