@@ -144,7 +144,7 @@ function findCrampedParts(): string[] {
       if (getComputedStyle(outer).overflowY === 'visible') continue;
       const box = outer.getBoundingClientRect();
       [left, right] = [Math.max(left, box.left), Math.min(right, box.right)];
-      if (outer.matches('section.page') && box.width < MIN_UNSCROLLED_PAGE_PX) break;
+      if (outer.matches('section:is(.page, .changes-view)') && box.width < MIN_UNSCROLLED_PAGE_PX) break;
       [top, bottom] = [Math.max(top, box.top), Math.min(bottom, box.bottom)];
     }
     return { width: Math.max(0, right - left), height: Math.max(0, bottom - top) };

@@ -164,7 +164,8 @@ export const TABLE_SCREENS = {
       openNode(SETTINGS_PATH),
       runCommand(text.command.nodeHistory),
       // The ensemble did not exist a week ago, so its logs are no evidence.
-      clickRole('radio', '7 days'),
+      ({ page }) => page.getByLabel('Other time').fill('7d'),
+      ({ page }) => page.keyboard.press('Enter'),
       showTable('liveChanges'),
     ],
   },
