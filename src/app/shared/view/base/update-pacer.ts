@@ -1,7 +1,7 @@
 /**
  * Limits how often a view follows something that keeps changing. Changes are shown immediately until they come in a
- * burst. From then on they are shown at most once a second, until two seconds pass without one. All pacers use the same beat, so
- * the browser draws their updates in one frame.
+ * burst. From then on they are shown at most once a second, until two seconds pass without one. All pacers use the
+ * same beat, so the browser draws their updates in one frame.
  */
 
 import { onScopeDispose, shallowRef, watch, type Ref } from 'vue';
